@@ -1,4 +1,4 @@
-/** The object store {@code file}: a folder that all brokers share. A plugin: nothing depends on it, so nothing is exported. */
+/** The {@code file} object store: a directory that all brokers share. It is a plugin, so it exports nothing. */
 module io.gokafka.objects.file {
     requires io.gokafka.api;
     requires io.gokafka.common;

@@ -1,5 +1,5 @@
-/** The object store {@code s3}: Amazon S3, and servers with its protocol. A plugin: nothing depends on it, so nothing is exported. */
-@SuppressWarnings("module") // the digit is a part of the name S3, and no version
+/** The {@code s3} object store: Amazon S3 and compatible servers. It is a plugin, so it exports nothing. */
+@SuppressWarnings("module") // the digit is part of the name S3, not a version
 module io.gokafka.objects.s3 {
     requires io.gokafka.api;
     requires io.gokafka.common;

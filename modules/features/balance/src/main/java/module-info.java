@@ -1,4 +1,4 @@
-/** Balance, repair and draining of brokers. */
+/** Rebalancing, repair and draining of brokers. */
 module io.gokafka.feature.balance {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;

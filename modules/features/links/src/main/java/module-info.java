@@ -1,4 +1,4 @@
-/** Links, which copy the topics and the state of another cluster. */
+/** Cluster links, which mirror the topics and state of another cluster. */
 module io.gokafka.feature.links {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;

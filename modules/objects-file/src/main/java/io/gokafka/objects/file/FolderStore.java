@@ -29,22 +29,22 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A folder as an object store. An object is written under a temporary name, synced, and then gets its name. The folder itself is never created,
- * because a missing folder may be a missing mount. Safe for use by several threads and processes.
+ * An object store in a directory. Each object is written under a temporary name, synced, and then published under its key. The root
+ * directory is never created, because its absence may mean a missing mount. Safe for concurrent use by threads and processes.
  */
 final class FolderStore implements ObjectStore {
-    /** No key has a dot. */
+    /** Keys never contain a dot. */
     private static final String INCOMING = ".incoming";
 
     private static final Pattern KEY = Pattern.compile("[\\w-]+(/[\\w-]+)*/?");
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
-    /** The JDK copies each write and read through native memory of that size. */
+    /** The JDK copies each read and write through a native buffer of the same size. */
     private static final int IO_BYTES = 256 << 10;
 
     private static final int PUBLISH_ATTEMPTS = 10;
 
-    /** These failures last until an operator acts. Java tells them only by the system's text. */
+    /** These failures persist until an operator acts. Java exposes them only through the OS error text. */
     private static final Pattern LASTING = Pattern.compile("No space left|quota exceeded|Not a directory");
 
     private final Path root;
@@ -69,7 +69,7 @@ final class FolderStore implements ObjectStore {
         return read(key, 0, content.remaining() + 1).filter(content::equals).isPresent();
     }
 
-    /** A link never replaces a file. A file system without links gets a move, which checks first. */
+    /** A hard link never replaces a file. File systems without hard links get a move, which checks first. */
     private static void publishIfAbsent(Path temporary, Path target) throws IOException {
         try {
             try {
@@ -78,7 +78,7 @@ final class FolderStore implements ObjectStore {
                 Files.move(temporary, target);
             }
         } catch (FileAlreadyExistsException _) {
-            // The caller compares.
+            // The caller compares the contents.
         }
     }
 
@@ -99,7 +99,7 @@ final class FolderStore implements ObjectStore {
         }
     }
 
-    /** Returns the object's folder. A deletion may remove that folder as long as it is empty. */
+    /** Returns the object's directory, which a concurrent deletion may remove while it is empty. */
     private Path publishInFolder(Path temporary, Path target, Publication publication) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -128,7 +128,7 @@ final class FolderStore implements ObjectStore {
         return Files.createDirectories(folder);
     }
 
-    /** Another thread may have created a folder, and not have synced its name yet. */
+    /** Another thread may have created a directory without having synced its name yet. */
     private void syncUpToRoot(Path folder) throws IOException {
         for (Path each = folder; each != null && each.startsWith(root); each = each.getParent()) {
             PortableFiles.syncDirectory(each);
@@ -204,7 +204,7 @@ final class FolderStore implements ObjectStore {
                 each.accept(new Listed(key, attributes.size()));
             }
         } catch (NoSuchFileException _) {
-            // Deleted meanwhile.
+            // Deleted in the meantime.
         }
     }
 
@@ -223,7 +223,7 @@ final class FolderStore implements ObjectStore {
         }
     }
 
-    /** Another deletion may have removed the folder. The sync of the folder's parent then covers both deletions. */
+    /** Another deletion may have removed the directory, in which case syncing its parent covers both deletions. */
     private void syncDeletion(Path folder) throws IOException {
         try {
             syncUpToRoot(folder);
@@ -235,7 +235,9 @@ final class FolderStore implements ObjectStore {
         }
     }
 
-    /** Each deleted topic would leave folders that every listing visits. Links, and the few folders directly below the root, stay. */
+    /**
+     * Otherwise every deleted topic would leave directories that each listing visits. Symlinks and the few top-level directories are kept.
+     */
     private void removeEmptyFolders(Path lowest) {
         Path folder = lowest;
         try {
@@ -245,7 +247,7 @@ final class FolderStore implements ObjectStore {
                 folder = Objects.requireNonNull(folder.getParent());
             }
         } catch (IOException _) {
-            // The folder has other objects, or another deletion has removed it.
+            // The directory has other objects, or another deletion removed it.
         }
     }
 

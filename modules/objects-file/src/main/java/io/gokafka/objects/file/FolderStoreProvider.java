@@ -15,7 +15,7 @@ import java.util.List;
 public final class FolderStoreProvider implements ObjectStoreProvider {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    /** For the service loader. */
+    /** Called by the service loader. */
     public FolderStoreProvider() {}
 
     @Override

@@ -1,4 +1,4 @@
-/** Keeps each object as a file below a folder. */
+/** Stores each object as a file under a directory. */
 @NullMarked
 package io.gokafka.objects.file;
 

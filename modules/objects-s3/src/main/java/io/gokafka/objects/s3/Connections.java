@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 
-/** How S3 and STS are reached: the proxy, and the authorities that are trusted. */
+/** Configures the HTTP client for S3 and STS: the proxy and the trusted certificate authorities. */
 final class Connections {
     static final ConfigKey<URI> PROXY = S3Settings.server(
             "proxy", "Proxy for S3 and STS requests. Environment variables such as HTTPS_PROXY are ignored.");
@@ -52,7 +52,7 @@ final class Connections {
             S3Settings.refuseIfSet(settings, PROXY_LOGIN, PROXY.name());
             return proxy.build();
         }
-        // The SDK would go around a proxy without a port.
+        // The SDK would bypass a proxy that has no port.
         if (address.get().getPort() < 1 || address.get().getPort() > 65_535) {
             throw new ConfigException(PROXY.name() + " must include a host and port, such as http://proxy:3128");
         }

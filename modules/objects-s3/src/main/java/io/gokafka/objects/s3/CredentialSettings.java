@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Where the access key comes from.
  *
- * @param role is assumed with the source's key
+ * @param role the role to assume with the source's key
  * @param stsEndpoint empty for Amazon's STS in the configured region
  */
 record CredentialSettings(
@@ -74,7 +74,7 @@ record CredentialSettings(
             "STS endpoint that issues role credentials. Defaults to the S3 endpoint if one is set, and otherwise to the regional AWS STS endpoint.");
     static final List<ConfigKey<?>> KEYS = List.of(SOURCE, FILE, WEB_ROLE, TOKEN_FILE, ROLE, EXTERNAL_ID, STS_ENDPOINT);
 
-    /** Looks at the environment only for web-identity. Throws {@link ConfigException}. */
+    /** Consults the environment only for web-identity. Throws {@link ConfigException}. */
     static CredentialSettings of(Settings settings, Map<String, String> environment) {
         Source source = settings.get(SOURCE);
         Optional<WebIdentity> webIdentity = webIdentity(settings, environment);
@@ -90,7 +90,7 @@ record CredentialSettings(
         if (role.isEmpty()) {
             S3Settings.refuseIfSet(settings, EXTERNAL_ID, ROLE.name());
         }
-        // MinIO and Ceph serve STS at their endpoint, and a token for those servers must not go to Amazon.
+        // MinIO and Ceph serve STS at their own endpoint, and a token meant for them must not be sent to Amazon.
         Optional<URI> sts = S3Settings.optional(settings, STS_ENDPOINT)
                 .or(() -> S3Settings.optional(settings, S3Settings.ENDPOINT));
         return new CredentialSettings(source, file, webIdentity, role, S3Settings.optional(settings, EXTERNAL_ID), sts);

@@ -12,7 +12,9 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
-/** Reads an access key from a file for each request, so that a rotated key works at once. No message quotes the file. */
+/**
+ * Reads an access key from a file on every request, so that a rotated key takes effect immediately. Error messages never quote the file.
+ */
 record CredentialsFile(Path file) implements AwsCredentialsProvider {
     private static final Pattern LINE = Pattern.compile("(?im)^[\\h\uFEFF]*(aws_\\w+)\\h*=\\h*[\"']?([!-~&&[^\"']]+)");
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
-/** The server-side encryption that each upload asks for. Downloads need no header. */
+/** The server-side encryption that each upload requests. Downloads need no header. */
 record Encryption(Kind kind, Optional<String> kmsKey) {
     enum Kind {
         DEFAULT,

@@ -7,9 +7,10 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * The key of a role, which the SDK gets from STS and renews. This record keeps a failure of STS from reading like a failure of the bucket.
+ * A role's temporary credentials, which the SDK gets from STS and renews. This wrapper keeps an STS failure from looking like a bucket
+ * failure.
  *
- * @param action the right that the role's trust policy must give
+ * @param action the permission that the role's trust policy must grant
  */
 record RoleCredentials(AwsCredentialsProvider sessions, String role, String action) implements AwsCredentialsProvider {
     @Override

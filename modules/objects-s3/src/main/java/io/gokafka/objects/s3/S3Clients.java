@@ -28,14 +28,16 @@ import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCred
 import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/** Makes and closes the SDK's clients of one store. The clients take no region, proxy or credential from the machine unless a setting says so. */
+/**
+ * Creates and closes the SDK clients for one store. They take no region, proxy or credentials from the machine unless a setting says so.
+ */
 final class S3Clients implements AutoCloseable {
     private static final int ATTEMPTS = 3;
 
-    /** An attempt whose bytes still move may take this many times the timeout. */
+    /** An attempt that is still transferring bytes may take this many times the timeout. */
     private static final int SLOW_ATTEMPT = 3;
 
-    /** GCS and R2 allow one write of a key in a second. So the last attempt comes more than a second after the first. */
+    /** GCS and R2 allow one write per key per second, so the last attempt comes more than a second after the first. */
     private static final BackoffStrategy WHEN_THROTTLED =
             BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
@@ -57,13 +59,13 @@ final class S3Clients implements AutoCloseable {
             this.s3 = closedLater(newS3());
         } catch (IllegalArgumentException | IllegalStateException e) {
             close();
-            // The SDK parses those files in spite of the empty profile. Its message may quote a line.
+            // The SDK parses those files despite the empty profile, and its message may quote a line.
             throw new ConfigException(
                     "cannot start the S3 client. Check that the broker user's ~/.aws/config and ~/.aws/credentials are well formed, or remove them");
         }
     }
 
-    /** The most time of a call with all its attempts. */
+    /** The maximum duration of a call, including all attempts. */
     static Duration callTimeout(S3Settings settings) {
         return settings.timeout().multipliedBy(SLOW_ATTEMPT + ATTEMPTS);
     }
@@ -77,8 +79,9 @@ final class S3Clients implements AutoCloseable {
         return configured(S3Client.builder(), settings.endpoint(), key)
                 .httpClient(http)
                 .crossRegionAccessEnabled(true)
-                // Servers other than Amazon's refuse the SDK's checksums in trailers.
-                // Each upload has Content-MD5 instead, which also satisfies Object Lock.
+                // Non-Amazon servers reject the SDK's trailing checksums. Each upload sends Content-MD5 instead, which
+                // also satisfies
+                // Object Lock.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false)

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Says what a failure of the SDK means for an operator. A server's own text is left out, because it may quote the access key. */
+/** Translates SDK failures into messages for operators. The server's own text is omitted, because it may quote the access key. */
 record S3Failures(String location, String bucket, Encryption encryption) {
     static final String WRONG_KEY = "the access key is invalid; fix the brokers' credentials";
 
@@ -28,7 +28,7 @@ record S3Failures(String location, String bucket, Encryption encryption) {
             "XAmzContentSHA256Mismatch");
     private static final Set<String> CONFLICT = Set.of("ConditionalRequestConflict", "OperationAborted");
 
-    /** What was asked of the server. */
+    /** The operation that failed. */
     enum Call {
         READ,
         LIST,
@@ -51,7 +51,7 @@ record S3Failures(String location, String bucket, Encryption encryption) {
         return failure instanceof AwsServiceException answer && answer.statusCode() == status;
     }
 
-    /** Whether a right is missing, as opposed to a wrong key or an archived object. */
+    /** Whether a permission is missing, as opposed to a wrong key or an archived object. */
     static boolean isDenial(SdkException failure) {
         return hasCode(failure, "AccessDenied") || hasCode(failure, "status 403");
     }
@@ -129,7 +129,7 @@ record S3Failures(String location, String bucket, Encryption encryption) {
         };
     }
 
-    /** {@code advice} is for a refusal by the server itself. */
+    /** {@code advice} applies when the server itself rejected the request. */
     static ObjectStoreException ofStatus(AwsServiceException failure, String answer, String advice) {
         Optional<String> cause = transientCause(failure);
         if (cause.isPresent()) {
@@ -150,7 +150,7 @@ record S3Failures(String location, String bucket, Encryption encryption) {
             if (String.valueOf(failure.getMessage()).contains("perform: kms:")) {
                 return "allow kms:GenerateDataKey and kms:Decrypt on the KMS key";
             }
-            // S3 gives its refusals a code, and a proxy does not.
+            // S3 includes an error code when it rejects a request, but a proxy does not.
             return missingRight(call)
                     + (hasCode(failure, "status 403") ? ". The request may also have been rejected by a proxy" : "");
         }

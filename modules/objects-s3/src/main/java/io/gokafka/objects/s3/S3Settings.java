@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the server is.  */
+/** The server's location and addressing style. */
 record S3Settings(Optional<URI> endpoint, String region, boolean isPathStyle, Duration timeout) {
     static final String PREFIX = "object-store.s3.";
 
@@ -36,7 +36,7 @@ record S3Settings(Optional<URI> endpoint, String region, boolean isPathStyle, Du
                 PREFIX + name, "", "http://HOST:PORT or https://HOST:PORT", description, S3Settings::parseEndpoint);
     }
 
-    /** A key for a text that is sent to a server, and that names something there. */
+    /** Declares a setting whose value is sent to the server and names something there. */
     static ConfigKey<String> identifier(String name, String description) {
         return new ConfigKey<>(PREFIX + name, "", "ASCII without spaces", description, text -> {
             if (!text.matches("[!-~]{0,2048}")) {
@@ -46,7 +46,7 @@ record S3Settings(Optional<URI> endpoint, String region, boolean isPathStyle, Du
         });
     }
 
-    /** Refuses a setting that would have no effect. */
+    /** Rejects a setting that would have no effect. */
     static void refuseIfSet(Settings settings, ConfigKey<?> key, String needs) {
         if (optional(settings, key).isPresent()) {
             throw new ConfigException(key.name() + " has no effect without " + needs + ": set both or neither");

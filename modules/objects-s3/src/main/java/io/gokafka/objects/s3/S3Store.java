@@ -32,9 +32,9 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * The objects below a prefix of a bucket. Safe for use by several threads.
+ * The objects under a prefix in a bucket. Thread-safe.
  *
- * @param prefix empty, or with a {@code /} at the end
+ * @param prefix empty, or ending with {@code /}
  */
 record S3Store(S3Clients clients, String bucket, String prefix, Encryption encryption, S3Failures failures)
         implements ObjectStore {
@@ -54,7 +54,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
         }
     }
 
-    /** Reads first, because some servers ignore the condition. After a lost answer, the SDK's second attempt meets the first one's object. */
+    /** Reads first, because some servers ignore the condition. After a lost response, the SDK's retry finds the first attempt's object. */
     @Override
     public boolean putIfAbsent(String key, ByteBuffer content) {
         Optional<ByteBuffer> present = read(key, 0, content.remaining() + 1);
@@ -129,8 +129,9 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
                 throw failures.of(Call.READ, key, e);
             }
         }
-        // S3 can deny the read of a missing key to a caller who may list only a prefix.
-        // The second download finds an object that was written after the first download.
+        // S3 may deny reading a missing key to a caller that can list only a prefix. The second download finds an
+        // object written after the
+        // first.
         try {
             return isListed(key) ? download(key, position, maxBytes) : Optional.empty();
         } catch (SdkException e) {
@@ -138,7 +139,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
         }
     }
 
-    /** A key is listed before all longer keys that begin with it. */
+    /** A key is listed before all longer keys that start with it. */
     private boolean isListed(String key) {
         try {
             return objects(key, 1).limit(1).anyMatch(object -> object.key().equals(prefix + key));
@@ -154,7 +155,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
                 .range("bytes=" + position + "-" + (position + maxBytes - 1))
                 .build();
         try {
-            // The body is read inside the call, so that the call's timeout and attempts cover the body.
+            // The body is read inside the call, so that the call's timeout and retries cover it.
             return Optional.of(clients.s3()
                     .getObject(request, (answer, body) -> readBody(body, lengthOf(answer, position, maxBytes))));
         } catch (S3Exception e) {
@@ -168,7 +169,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
         }
     }
 
-    /** The SDK accepts an answer that ignores the range. */
+    /** The SDK accepts a response that ignores the range. */
     private int lengthOf(GetObjectResponse answer, long position, int maxBytes) {
         long length = Objects.requireNonNullElse(answer.contentLength(), -1L);
         Matcher range = RANGE.matcher(Objects.requireNonNullElse(answer.contentRange(), ""));
@@ -214,7 +215,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
                 .flatMap(this::contentsOf);
     }
 
-    /** The SDK takes a page without a token for the last page, and any other XML for an empty list. Objects would then seem lost. */
+    /** The SDK treats a page without a token as the last one, and any other XML as an empty list, which would make objects seem lost. */
     private Stream<S3Object> contentsOf(ListObjectsV2Response page) {
         if (!Objects.equals(page.isTruncated(), false)
                 && Objects.requireNonNullElse(page.nextContinuationToken(), "").isEmpty()) {
@@ -229,7 +230,7 @@ record S3Store(S3Clients clients, String bucket, String prefix, Encryption encry
         try {
             clients.s3().deleteObject(request -> request.bucket(bucket).key(prefix + key));
         } catch (SdkException e) {
-            // GCS refuses to delete a missing object.
+            // GCS returns an error when deleting a missing object.
             if (!S3Failures.hasCode(e, "NoSuchKey")) {
                 throw failures.of(Call.DELETE, key, e);
             }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class S3StoreProvider implements ObjectStoreProvider {
     private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
 
-    /** For the service loader. */
+    /** Called by the service loader. */
     public S3StoreProvider() {}
 
     @Override

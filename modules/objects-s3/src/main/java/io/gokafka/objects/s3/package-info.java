@@ -1,4 +1,4 @@
-/** Keeps objects in a bucket, through the AWS SDK. Everything that the SDK would look up by itself is set here. */
+/** Stores objects in a bucket through the AWS SDK. Everything that the SDK would otherwise discover by itself is set explicitly. */
 @NullMarked
 package io.gokafka.objects.s3;
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The metadata records that commands and plans lead to. Each function checks its change against the leader's current state. Pure. */
+/** Turns commands and plans into metadata records. Each function validates its change against the leader's current state. Pure. */
 final class BalanceDecisions {
     private BalanceDecisions() {}
 
@@ -62,7 +62,7 @@ final class BalanceDecisions {
         return isDrained == request.cancel() ? List.of(new ClusterRecord.DrainSet(id, !request.cancel())) : List.of();
     }
 
-    /** Marks brokers as lost, unless an operator has paused repair, or has drained or removed them meanwhile. */
+    /** Marks brokers as lost, unless an operator has paused repair, or has drained or removed them in the meantime. */
     static List<ClusterRecord> giveUp(ClusterImage image, Collection<BrokerId> brokers) {
         return brokers.stream()
                 .sorted()
@@ -78,7 +78,7 @@ final class BalanceDecisions {
                 .toList();
     }
 
-    /** Starts the steps that still apply. The other steps are left out; the next plan sees their partitions again. */
+    /** Starts the steps that still apply. The others are dropped, and the next plan reconsiders their partitions. */
     static List<ClusterRecord> start(ClusterImage image, List<Step> steps) {
         return steps.stream()
                 .flatMap(step -> placement(image, step).filter(now -> applies(image, step, now)).stream()
@@ -87,7 +87,7 @@ final class BalanceDecisions {
                 .toList();
     }
 
-    /** Where the partition of a step is now; empty when its topic was deleted. */
+    /** The current placement of a step's partition; empty if its topic was deleted. */
     static Optional<Placement> placement(ClusterImage image, Step step) {
         return image.topic(step.topicId()).map(topic -> topic.placements().get(step.partition()));
     }
@@ -108,7 +108,7 @@ final class BalanceDecisions {
                         balance.lost().contains(broker) && !balance.drained().contains(broker));
     }
 
-    /** A repair may redirect a move whose target is lost. That move keeps its origin, so that it can still be cancelled. */
+    /** A repair may redirect a reassignment whose target is lost. It keeps its original replicas, so that it can still be canceled. */
     private static List<BrokerId> from(Step step, Placement now) {
         if (now.isMoving()) {
             return now.from();

@@ -21,7 +21,7 @@ import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
 
-/** Balance, repair and draining. Provides the {@link BalanceReport}. */
+/** Rebalancing, repair and draining. Provides the {@link BalanceReport}. */
 public final class BalanceFeature implements BrokerFeature {
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -48,7 +48,7 @@ public final class BalanceFeature implements BrokerFeature {
                 (r, who) -> who.change(alter, r, (r.cancel() ? "end the drain of " : "drain ") + r.id()));
     }
 
-    /** Pins, drains and plans name the brokers of this cluster. */
+    /** Pins, drains and plans refer to this cluster's brokers. */
     @Override
     public FeatureState state() {
         return FeatureState.NONE;

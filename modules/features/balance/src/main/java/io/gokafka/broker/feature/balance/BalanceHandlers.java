@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Answers the requests about balance, repair and draining, here or through the leader of the metadata. Safe for use by several threads. */
+/** Handles rebalancing, repair and drain requests, locally or through the metadata leader. Thread-safe. */
 record BalanceHandlers(Kernel kernel, BalanceJob job) {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(700);
 
@@ -67,7 +67,7 @@ record BalanceHandlers(Kernel kernel, BalanceJob job) {
                         client);
     }
 
-    /** The steps leave out the topics that a rule denies to the client, as the status does. */
+    /** Like the status, the steps omit topics that the client is denied access to. */
     private DescribeBalance.Result describe(DescribeBalance request, RequestContext client)
             throws InterruptedException {
         DescribeBalance.Result all = kernel.leader().apply(request, () -> describeHere(request), client);

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Balancer} while this broker leads the metadata, and answers questions about it.
+ * Runs a {@link Balancer} while this broker is the metadata leader, and reports on it.
  *
- * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
+ * <p>Threading: one worker calls {@link #pass}; the other methods are thread-safe.
  */
 final class BalanceJob {
     private final ClusterAccess cluster;
@@ -26,14 +26,14 @@ final class BalanceJob {
     private @Nullable Balancer balancer;
     private volatile Progress progress = Progress.NONE;
 
-    /** With a clock as {@link System#nanoTime}. */
+    /** {@code nanos} is a clock like {@link System#nanoTime}. */
     BalanceJob(ClusterAccess cluster, BalanceSettings settings, LongSupplier nanos) {
         this.cluster = cluster;
         this.settings = settings;
         this.nanos = nanos;
     }
 
-    /** A change of the metadata's voters begins a new term with the same leader. So only another leader ends the balancer. */
+    /** A change of metadata voters starts a new term with the same leader, so the balancer stops only when another broker leads. */
     void pass() throws InterruptedException {
         ClusterAccess.Role role = cluster.role();
         if (role == ClusterAccess.Role.FOLLOWER) {
@@ -46,12 +46,12 @@ final class BalanceJob {
         }
     }
 
-    /** Whether a plan is being carried out, so that the end of a move may free a slot. */
+    /** Whether a plan is in progress, in which case a finished move may free a slot. */
     boolean isMoving() {
         return progress.left().moves() > 0;
     }
 
-    /** The state as of the last pass. For the metadata's leader. */
+    /** The state as of the last pass. Call on the metadata leader. */
     DescribeBalance.Result describe() {
         ClusterImage image = cluster.image();
         Progress last = progress;
@@ -59,8 +59,8 @@ final class BalanceJob {
     }
 
     /**
-     * A new plan for the cluster as it is now. For the metadata's leader; waits for all brokers that are up. One dry run works at a time,
-     * because each holds the sizes of all logs, and repair waits for the same threads.
+     * Plans for the cluster as it is now. Call on the metadata leader; waits for all live brokers. Dry runs are serialized, because each
+     * holds the sizes of all logs, and repair needs the same threads.
      */
     DescribeBalance.Result dryRun() throws InterruptedException {
         if (!dryRuns.tryAcquire()) {
@@ -92,7 +92,7 @@ final class BalanceJob {
         return last.describe(BalanceImage.of(image), isAtRest(last, image), Rollout.sizeOf(plan.steps()), shown);
     }
 
-    /** A script that has just added a broker must not be told of the rest before that. */
+    /** A script that has just added a broker must not be told that the cluster is at rest based on an earlier pass. */
     private boolean isAtRest(Progress last, ClusterImage image) {
         return last.restsAt()
                 .filter(basis -> basis.members().equals(members(last, image))

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The texts of balance and repair, for the status and the log. Pure. */
+/** Rebalancing and repair messages, for the status and the log. Pure. */
 final class BalanceMessages {
     private BalanceMessages() {}
 
-    /** What an operator should do something about, worst first. */
+    /** The problems that need an operator's attention, worst first. */
     static List<String> attention(BalanceImage balance, Optional<String> repairObstacle) {
         List<String> sentences = new ArrayList<>();
         repairObstacle.ifPresent(obstacle -> sentences.add("Repair is blocked: " + obstacle + "."));
@@ -32,13 +32,13 @@ final class BalanceMessages {
         return sentences;
     }
 
-    /** Such as "brokers a, b". */
+    /** For example, "brokers a, b". */
     static String brokers(Collection<BrokerId> brokers) {
         return (brokers.size() == 1 ? "broker " : "brokers ")
                 + brokers.stream().sorted().map(BrokerId::value).collect(Collectors.joining(", "));
     }
 
-    /** Such as "1 move" or "2 moves". */
+    /** For example, "1 move" or "2 moves". */
     static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of balance and repair. Those of the broker that leads the metadata apply.
+ * The rebalancing and repair settings. The metadata leader's values apply.
  *
- * @param delay how long all brokers must have been up before balance makes a plan
- * @param concurrentMoves how many moves may copy to one broker at a time
- * @param repairAfter how long a broker must have been down before its replicas are made again
+ * @param delay how long all brokers must have been up before a rebalance is planned
+ * @param concurrentMoves the maximum number of concurrent moves to one broker
+ * @param repairAfter how long a broker must be down before its partitions are re-replicated
  */
 public record BalanceSettings(Duration delay, int concurrentMoves, Duration repairAfter) {
     private static final ConfigKey<Duration> DELAY = ConfigKey.duration(
@@ -34,7 +34,7 @@ public record BalanceSettings(Duration delay, int concurrentMoves, Duration repa
             Duration.ofDays(365),
             "How long a broker must be down before its partitions are re-replicated to other brokers.");
 
-    /** All keys, in the order of the reference. */
+    /** All keys, in the order of the configuration reference. */
     public static final List<ConfigKey<?>> KEYS = List.of(DELAY, CONCURRENT_MOVES, REPAIR_AFTER);
 
     static BalanceSettings of(Settings settings) {

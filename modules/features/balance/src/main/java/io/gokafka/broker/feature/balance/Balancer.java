@@ -20,10 +20,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Balance and repair during one leadership of the metadata. Each pass looks at the brokers, makes a plan when one is due, and starts the next
- * steps. Repair comes before balance.
- *
- * <p>Threading: for one thread.
+ * Rebalances and repairs for as long as this broker is the metadata leader. Each pass checks the brokers, plans if a plan is due, and
+ * starts the next steps. Repair takes priority over rebalancing. Not thread-safe.
  */
 final class Balancer {
     private static final System.Logger LOG = System.getLogger(Balancer.class.getName());
@@ -39,19 +37,19 @@ final class Balancer {
     private Rollout rollout = new Rollout(List.of(), 0);
     private long calmSince;
 
-    /** What kept the last plan from a part of the repair, or of the balance. */
+    /** What prevented the last plan from completing the repair or the rebalance. */
     private Optional<String> repairObstacle = Optional.empty();
 
     private Optional<String> balanceObstacle = Optional.empty();
 
-    /** With a clock as {@link System#nanoTime}. */
+    /** {@code nanos} is a clock like {@link System#nanoTime}. */
     Balancer(ClusterAccess cluster, BalanceSettings settings, LongSupplier nanos) {
         this.cluster = cluster;
         this.settings = settings;
         this.nanos = nanos;
     }
 
-    /** Makes one pass. What fails is tried again in a later pass. */
+    /** Runs one pass. Whatever fails is retried in a later one. */
     Progress pass() throws InterruptedException {
         ClusterImage image = cluster.image();
         observe(image);
@@ -102,7 +100,7 @@ final class Balancer {
                 .anyMatch(key -> members.balance().isPinned(key.topic(), key.partition()));
     }
 
-    /** A broker that is away for a restart would first lose its share and then get it back. */
+    /** A broker that is only restarting would otherwise lose its share and then get it back. */
     private Optional<String> disturbance() {
         if (!members.balance().drained().isEmpty()) {
             return Optional.of(
@@ -121,7 +119,9 @@ final class Balancer {
                 });
     }
 
-    /** What balance waits for before it makes a plan, as an activity. Disks and counts mislead while partitions are on their way. */
+    /**
+     * What rebalancing is waiting for before it plans, as an activity. Disk usage and counts are misleading while partitions are moving.
+     */
     private Optional<String> awaited() {
         Duration left = settings.delay().minusNanos(nanos.getAsLong() - calmSince);
         return disturbance()
@@ -165,7 +165,7 @@ final class Balancer {
         }
     }
 
-    /** Returns whether all brokers have confirmed the loss. A plan of balance repairs too, so it needs that as well. */
+    /** Returns whether all brokers have confirmed the loss. A rebalance plan repairs too, so it needs the same confirmation. */
     private boolean planRepair(ClusterImage image) throws InterruptedException {
         if (members.repairObstacle().isPresent()) {
             blockRepair(members.repairObstacle()

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What all brokers that are up have said. Pure.
+ * The statistics that all live brokers reported. Pure.
  *
- * @param logs the disks, and the sizes of the replicas
+ * @param logs the disks and replica sizes
  * @param reached the brokers that at least one broker can reach
  * @param reserve the bytes that each broker keeps free on its disk
  */
@@ -62,8 +62,8 @@ record BrokerStats(Map<BrokerId, DescribeLogs.Result> logs, Set<BrokerId> reache
     }
 
     /**
-     * A partition with fewer replicas than its replication factor gets more from the controller as soon as a broker is free for it. A move
-     * of that partition would lower its replication factor.
+     * The controller adds replicas to a partition that is below its replication factor as soon as a broker is available. Moving that
+     * partition would lower its replication factor.
      */
     private static Layout.Freedom freedom(Placement placement, boolean isOffline, boolean isPinned) {
         if (isOffline || placement.replicas().size() < placement.factor()) {

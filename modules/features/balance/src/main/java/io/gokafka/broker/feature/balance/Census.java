@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one walk over all partitions finds. The walk is repeated only when a topic has changed.
+ * The result of one scan of all partitions, which is repeated only when a topic changes.
  *
- * @param moving the partitions that are being moved, for whatever reason
- * @param holders the brokers to which the metadata assigns at least one replica
+ * @param moving the partitions being reassigned, for any reason
+ * @param holders the brokers that are assigned at least one replica
  */
 record Census(Map<String, ClusterImage.Topic> topics, Map<PartitionKey, Placement> moving, Set<BrokerId> holders) {
     static final Census NONE = new Census(Map.of(), Map.of(), Set.of());
@@ -33,7 +33,7 @@ record Census(Map<String, ClusterImage.Topic> topics, Map<PartitionKey, Placemen
         return new Census(image.topics(), moving, holders);
     }
 
-    /** Quick, because an unchanged topic is the same object in both images. */
+    /** Cheap, because an unchanged topic is the same object in both images. */
     boolean isOf(ClusterImage image) {
         return topics.equals(image.topics());
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** All that the {@link Balancer} reads from the cluster, and does to it. Safe for use by several threads. */
+/** Everything that the {@link Balancer} reads from or does to the cluster. Thread-safe. */
 interface ClusterAccess {
-    /** This broker's part in the metadata. */
+    /** This broker's role in the metadata quorum. */
     enum Role {
         LEADER,
         FOLLOWER,
@@ -24,16 +24,16 @@ interface ClusterAccess {
 
     ClusterImage image();
 
-    /** The members of an image, with whether this broker reaches them. */
+    /** The brokers in an image, and whether this one can reach them. */
     List<BrokerInfo> brokers(ClusterImage image);
 
     /** The leaders and the in-sync replicas of a topic's partitions. */
     List<Metadata.Partition> describe(ClusterImage.Topic topic);
 
     /**
-     * Asks some brokers, and waits for all answers.
+     * Queries these brokers, and waits for all responses.
      *
-     * @throws io.gokafka.api.request.RequestException when one of them does not answer
+     * @throws io.gokafka.api.request.RequestException if any of them does not respond
      */
     BrokerStats ask(List<BrokerId> brokers) throws InterruptedException;
 
@@ -43,7 +43,7 @@ interface ClusterAccess {
     /**
      * Changes the metadata, and waits for the commit.
      *
-     * @throws io.gokafka.api.request.RequestException when the change has failed, or its outcome is unknown
+     * @throws io.gokafka.api.request.RequestException if the change failed or its outcome is unknown
      */
     void change(Function<ClusterImage, List<ClusterRecord>> decision) throws InterruptedException;
 }

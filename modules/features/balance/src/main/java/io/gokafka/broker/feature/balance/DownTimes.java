@@ -11,22 +11,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How long the metadata's leader has seen each broker down. Only time that this broker has watched counts: a new leader begins at zero, and a
- * leader that was frozen or without a majority does not count that time.
- *
- * <p>Threading: for one thread.
+ * Tracks how long the metadata leader has seen each broker down. Only observed time counts: a new leader starts at zero, and time spent
+ * frozen or without a majority is ignored. Not thread-safe.
  */
 final class DownTimes {
-    /** A longer gap between two looks means that this broker was not watching. */
+    /** A longer gap between observations means that this broker was not watching. */
     private static final long MAX_GAP_NANOS = Duration.ofSeconds(5).toNanos();
 
     private Map<BrokerId, Long> downNanos = Map.of();
     private long lookedAt;
 
     /**
-     * Counts the time since the last look. The time of a drained broker begins when the drain ends.
+     * Adds the time since the last observation. A drained broker's time starts when the drain ends.
      *
-     * @param now of {@link System#nanoTime}
+     * @param now a {@link System#nanoTime} value
      */
     void look(List<BrokerInfo> brokers, BalanceImage balance, long now) {
         long gap = Math.clamp(now - lookedAt, 0, MAX_GAP_NANOS);
@@ -55,7 +53,7 @@ final class DownTimes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Begins the time of some brokers again, because another broker still reaches them. */
+    /** Resets the time of brokers that another broker can still reach. */
     void restart(Set<BrokerId> brokers) {
         downNanos = new HashMap<>(downNanos);
         downNanos.keySet().removeAll(brokers);

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether partitions are fit for a step. Describes each topic once, so make a new one for each decision. For one thread at a time. */
+/**
+ * Decides whether partitions are ready for a step. It describes each topic only once, so create a new instance for each decision. Not
+ * thread-safe.
+ */
 final class Health {
     private final ClusterAccess cluster;
     private final ClusterImage image;
@@ -25,7 +28,7 @@ final class Health {
         return find(partition).flatMap(Metadata.Partition::leader).isPresent();
     }
 
-    /** The steps that can start. If one half of a swap between disks cannot, the other half would only be undone. */
+    /** The steps that can start. If one half of a swap between disks cannot, the other is skipped too, since it would only be undone. */
     List<Step> ready(List<Step> steps) {
         boolean canSwap = steps.stream().allMatch(step -> step.reason() != Reason.DISK || isReady(step));
         return steps.stream()
@@ -33,7 +36,7 @@ final class Health {
                 .toList();
     }
 
-    /** Repair needs a leader. Balance is not urgent, and also waits until all replicas are in sync. */
+    /** Repair needs a leader. Rebalancing is not urgent, so it also waits until all replicas are in sync. */
     private boolean isReady(Step step) {
         return find(new TopicPartition(step.topic(), step.partition()))
                 .filter(now -> now.leader().isPresent())

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The real cluster, through the kernel of this broker. */
+/** The real cluster, accessed through this broker's kernel. */
 record LiveCluster(Kernel kernel) implements ClusterAccess {
     private static final System.Logger LOG = System.getLogger(LiveCluster.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(4);

@@ -13,20 +13,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The brokers as the metadata's leader sees them, and what follows for balance and repair. A plan holds only while this stays equal. Pure.
+ * The metadata leader's view of the brokers, and what it means for rebalancing and repair. A plan is valid only while this is unchanged.
+ * Pure.
  *
- * @param overdue the brokers that have been down for {@code repair-after}, and are not marked as lost yet
+ * @param overdue the brokers that have been down for {@code repair-after}, but are not yet marked as lost
  */
 record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> overdue) {
     static final Members NONE = new Members(List.of(), BalanceImage.EMPTY, Set.of());
 
-    /** Repair goes on with one broker in four down, but with at least one and at most three. */
+    /** Repair proceeds with up to one broker in four down, but always with one and never with more than three. */
     private static final int ONE_IN = 4;
 
     private static final int MAX_DOWN = 3;
     private static final int ENOUGH_RACKS = 3;
 
-    /** The brokers that can be reached. */
+    /** The reachable brokers. */
     List<BrokerId> alive() {
         return ids(BrokerInfo::alive);
     }
@@ -36,12 +37,12 @@ record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> ove
         return ids(broker -> counts(broker) && !broker.alive());
     }
 
-    /** The lost brokers that can be reached again. */
+    /** The lost brokers that are reachable again. */
     List<BrokerId> returned() {
         return ids(broker -> broker.alive() && balance.lost().contains(broker.id()));
     }
 
-    /** The brokers whose replicas are due to be made again elsewhere. */
+    /** The brokers whose partitions are due to be re-replicated elsewhere. */
     List<BrokerId> toRepair() {
         return ids(broker -> !broker.alive()
                 && !broker.leaving()
@@ -58,8 +59,8 @@ record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> ove
     }
 
     /**
-     * Why no repair may start. Several brokers that go at once have a common cause, such as power or the network, and usually return together.
-     * Copying their data would load the remaining brokers when those are needed most.
+     * Why no repair may start. Brokers that fail together usually share a cause, such as power or the network, and return together. Copying
+     * their data would load the remaining brokers just when they are needed most.
      */
     Optional<String> repairObstacle() {
         List<BrokerInfo> counted = brokers.stream().filter(this::counts).toList();
@@ -71,7 +72,7 @@ record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> ove
                 .filter(broker -> broker.rack().isPresent())
                 .collect(Collectors.groupingBy(
                         broker -> broker.rack().orElseThrow(), TreeMap::new, Collectors.toList()));
-        // Where many brokers have a rack each, the loss of such a rack is just the loss of one broker.
+        // When many brokers each have their own rack, losing a rack is just losing one broker.
         boolean hasRacksToSpare = racks.size() > ENOUGH_RACKS;
         return racks.entrySet().stream()
                 .filter(rack -> rack.getValue().stream().noneMatch(BrokerInfo::alive))
@@ -80,7 +81,7 @@ record Members(List<BrokerInfo> brokers, BalanceImage balance, Set<BrokerId> ove
                 .map(rack -> "all brokers in rack " + rack.getKey() + " are down");
     }
 
-    /** Lost and leaving brokers are no part of the cluster's future. */
+    /** Lost and departing brokers do not count toward the cluster's size. */
     private boolean counts(BrokerInfo broker) {
         return !broker.leaving() && (broker.alive() || !balance.lost().contains(broker.id()));
     }

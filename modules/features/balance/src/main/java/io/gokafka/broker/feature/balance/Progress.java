@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * What the {@link Balancer} found in its last pass. Immutable.
  *
- * @param restsAt the metadata for which balance has nothing to do; empty while balance works or waits
+ * @param restsAt the metadata for which there is nothing to rebalance; empty while rebalancing is working or waiting
  * @param repairObstacle why a repair that is due cannot start, and what to do
  * @param overdue see {@link Members}
  */
@@ -21,16 +21,16 @@ record Progress(
     static final String AT_REST = "at rest";
     static final String CHECKING = "checking the cluster";
 
-    /** Of a broker that has not yet made a pass as the metadata's leader. */
+    /** The progress before this broker's first pass as metadata leader. */
     static final Progress NONE = new Progress(CHECKING, Optional.empty(), Work.NONE, Optional.empty(), Set.of());
 
-    /** What a plan was made from. */
+    /** The inputs that a plan was based on. */
     record Basis(Members members, Census census) {}
 
     /**
-     * The answer to a request.
+     * Builds the response to a request.
      *
-     * @param isAtRest whether {@link #restsAt} is still the state of the cluster
+     * @param isAtRest whether {@link #restsAt} still matches the cluster
      */
     DescribeBalance.Result describe(
             BalanceImage balance, boolean isAtRest, Work work, List<DescribeBalance.Step> steps) {

@@ -17,18 +17,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/**
- * Hands out the steps of one plan, a few at a time, and follows their progress. Times are those of {@link System#nanoTime}.
- *
- * <p>Threading: for one thread.
- */
+/** Starts the steps of one plan a few at a time, and tracks their progress. Times are {@link System#nanoTime} values. Not thread-safe. */
 final class Rollout {
-    /** Each change of a leader makes clients fetch metadata. */
+    /** Every leader change makes clients refresh their metadata. */
     static final int LEADER_CHANGES_A_SECOND = 100;
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    /** For the estimate, the move of an empty partition takes as long as copying so many bytes. */
+    /** For estimates, moving an empty partition takes as long as copying this many bytes. */
     private static final long BYTES_OF_OVERHEAD = 8 << 20;
 
     private final boolean isRepair;
@@ -46,7 +42,7 @@ final class Rollout {
         this.totalEffort = effort(sizeOf(steps));
     }
 
-    /** The size of some steps, without an estimate. */
+    /** The size of these steps, without a time estimate. */
     static Work sizeOf(List<Step> steps) {
         int moves = (int) steps.stream().filter(Step::isMove).count();
         long bytes = steps.stream().mapToLong(Step::bytes).sum();
@@ -69,12 +65,12 @@ final class Rollout {
         return hasPending() || !running.isEmpty();
     }
 
-    /** Gives up the steps that have not been handed out. */
+    /** Drops the steps that have not been started. */
     void abandon() {
         pending = List.of();
     }
 
-    /** Forgets the steps whose moves have ended, or never began. */
+    /** Forgets the steps whose moves have finished or never began. */
     void follow(Census census) {
         running.removeIf(step -> !census.moving().containsKey(new PartitionKey(step.topicId(), step.partition())));
     }
@@ -82,7 +78,7 @@ final class Rollout {
     /**
      * Takes the steps that may start now.
      *
-     * @param mostToABroker how many moves may copy to one broker at a time
+     * @param mostToABroker the maximum number of concurrent moves to one broker
      */
     List<Step> next(ClusterImage image, Census census, Members members, int mostToABroker, long now) {
         Map<BrokerId, Integer> incoming = incoming(image, census, members);
@@ -115,7 +111,7 @@ final class Rollout {
         return true;
     }
 
-    /** A move whose leader is down copies nothing, and a repair does not wait for moves of other kinds. */
+    /** A move whose leader is down copies nothing, and a repair does not wait for other kinds of move. */
     private Map<BrokerId, Integer> incoming(ClusterImage image, Census census, Members members) {
         List<BrokerId> alive = members.alive();
         Map<BrokerId, Integer> incoming = new HashMap<>();
@@ -135,7 +131,7 @@ final class Rollout {
                 || running.stream().anyMatch(step -> key.equals(new PartitionKey(step.topicId(), step.partition())));
     }
 
-    /** The steps that have not begun or not ended. */
+    /** The steps that are pending or in progress. */
     Work left(long now) {
         Work left = sizeOf(Stream.concat(running.stream(), pending.stream()).toList());
         long done = totalEffort - effort(left);

@@ -2,18 +2,18 @@ package io.gokafka.broker.feature.balance;
 
 import java.time.Duration;
 
-/** When the next plan is made. Times are those of {@link System#nanoTime}. For one thread. */
+/** Decides when to plan next. Times are {@link System#nanoTime} values. Not thread-safe. */
 final class Schedule {
     private static final long AFTER_A_CHANGE = Duration.ofSeconds(2).toNanos();
     private static final long AFTER_AN_OBSTACLE = Duration.ofSeconds(10).toNanos();
 
-    /** Disks fill, and get room again, without a change of the metadata. */
+    /** Disks fill up and empty without any metadata change. */
     private static final long AT_REST = Duration.ofMinutes(1).toNanos();
 
-    /** Planning takes at most this part of the time in a large cluster whose topics change all the time. */
+    /** Limits the fraction of time spent planning in a large cluster whose topics change constantly. */
     private static final int BUSY_PART = 10;
 
-    /** A plan that took longer was waiting, or the process was frozen. */
+    /** A plan that took longer was blocked, or the process was frozen. */
     private static final long MAX_PLAN = Duration.ofSeconds(3).toNanos();
 
     private boolean isUrgent = true;
@@ -38,7 +38,7 @@ final class Schedule {
                 || waited >= (wasComplete ? AT_REST : AFTER_AN_OBSTACLE);
     }
 
-    /** Notes a plan. The plan is complete when balance has found nothing to do. */
+    /** Records a plan, which is complete if it found nothing to rebalance. */
     void planned(long began, long now, boolean isComplete) {
         isUrgent = false;
         isOutdated = false;

@@ -32,6 +32,6 @@ public interface Restores {
     /** The ID of the running restore, if it replaces existing topics. */
     Optional<UUID> replacing();
 
-    /** The id of the running restore. */
+    /** The ID of the running restore. */
     Optional<UUID> running();
 }

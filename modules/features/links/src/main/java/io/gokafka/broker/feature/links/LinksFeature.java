@@ -13,7 +13,7 @@ import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.security.access.FeatureRules;
 import java.util.List;
 
-/** Links to other clusters. */
+/** Cluster links, which mirror topics and state from another cluster. */
 public final class LinksFeature implements BrokerFeature {
     /** The feature's settings. */
     public static final List<ConfigKey<?>> KEYS = List.of(LinkControl.INTERVAL);
@@ -34,7 +34,7 @@ public final class LinksFeature implements BrokerFeature {
         LinkControl.addRules(rules);
     }
 
-    /** A link belongs to the cluster that has its copies, and its secrets never leave the brokers. */
+    /** A link belongs to the cluster that hosts its mirror topics, and its secrets never leave the brokers. */
     @Override
     public FeatureState state() {
         return FeatureState.NONE;

@@ -37,7 +37,7 @@ public final class TieringFeature implements BrokerFeature {
     private static final Duration CACHE_CHECK = Duration.ofSeconds(1);
     private static final Duration SWEEP_CHECK = Duration.ofSeconds(1);
 
-    /** For the list of features. */
+    /** Called by the service loader. */
     public TieringFeature() {}
 
     @Override
@@ -55,7 +55,7 @@ public final class TieringFeature implements BrokerFeature {
         TieringRights.addTo(rules);
     }
 
-    /** A link and a backup read tiered records as any other records. */
+    /** Links and backups read tiered records like any others. */
     @Override
     public FeatureState state() {
         return FeatureState.NONE;

@@ -36,7 +36,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports the status, problems and metrics of tiered storage. Safe for use by several threads. */
+/** Reports the status, problems and metrics of tiered storage. Thread-safe. */
 record TieringReports(ClusterCaller cluster, TierStore store, Problems problems, UploadJob uploads, SweepJob sweeps)
         implements TieringReport {
     private static final System.Logger LOG = System.getLogger(TieringReports.class.getName());
@@ -44,7 +44,7 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
     private static final Duration STALL = Duration.ofSeconds(15);
     private static final Duration LONG_LAG = Duration.ofMinutes(10);
 
-    /** No other broker is asked in a cluster without a tiered topic. */
+    /** Asks no other broker if the cluster has no tiered topic. */
     @Override
     public List<String> attention() throws InterruptedException {
         DescribeTiering request = new DescribeTiering("", false);
@@ -52,7 +52,7 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
         return (isUsed ? everywhere(request, STATUS_TIMEOUT) : here(request)).attention();
     }
 
-    /** The answers of all brokers that answer in time. */
+    /** Combines the responses of all brokers that respond in time. */
     DescribeTiering.Result everywhere(DescribeTiering request, Duration atMost) throws InterruptedException {
         Kernel kernel = cluster.kernel();
         if (!request.topic().isEmpty() && cluster.image().topic(request.topic()).isEmpty()) {
@@ -90,7 +90,7 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
                         .toList());
     }
 
-    /** Only a partition's leader describes it, so a partition without a leader is in nobody's answer. */
+    /** Only a partition's leader describes it, so leaderless partitions appear in no response. */
     private Optional<String> unanswered(DescribeTiering request, Collection<DescribeTiering.Partition> described) {
         Map<String, Long> counts = described.stream()
                 .collect(Collectors.groupingBy(DescribeTiering.Partition::topic, Collectors.counting()));

@@ -19,7 +19,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 
-/** Answers the feature's requests. Safe for use by several threads. */
+/** Handles tiered storage requests. Thread-safe. */
 record TieringRequests(ClusterCaller cluster, TierStore store, TieringReports reports, SweepJob sweeps) {
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration RESUME_TIMEOUT = Duration.ofMinutes(10);

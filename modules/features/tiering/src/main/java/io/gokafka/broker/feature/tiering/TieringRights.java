@@ -11,7 +11,7 @@ import io.gokafka.broker.security.access.FeatureRules;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The rights that the feature's requests need. */
+/** The permissions that tiered storage requests require. */
 final class TieringRights {
     private static final Right DESCRIBE = Right.cluster(Operation.DESCRIBE);
 
@@ -32,7 +32,7 @@ final class TieringRights {
         rules.add(CheckTieringOff.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 
-    /** The problems name the store and the brokers. */
+    /** Problem descriptions reveal the store and the brokers. */
     private static DescribeTiering.Result visible(DescribeTiering.Result all, Caller who) {
         boolean seesCluster = who.has(DESCRIBE);
         return new DescribeTiering.Result(

@@ -1,6 +1,7 @@
 /**
- * Tiered storage. The kernel keeps each partition's list of objects. This feature uploads the objects ({@code upload}), reads them ({@code read})
- * and deletes them ({@code sweep}). It uses the object store of the feature backups, and a backup lists the tiered objects without a second upload.
+ * Tiered storage. The kernel keeps each partition's list of objects, and this feature uploads ({@code upload}), reads ({@code read}) and
+ * deletes them ({@code sweep}). It shares the backups feature's object store, so backups reference tiered objects without uploading them
+ * again.
  */
 @NullMarked
 package io.gokafka.broker.feature.tiering;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Compares the store's claim with this broker's metadata. Safe for use by several threads; blocks. */
+/** Compares the store's claim with this broker's metadata. Thread-safe; blocks. */
 record StoreReader(ClusterCaller cluster, Archives archives) {
     private static final int ATTEMPTS = 3;
     private static final Duration START_WAIT = Duration.ofSeconds(10);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores the partitions that this broker leads, a few at a time.
  *
- * <p>Threading: one worker calls {@link #pass} and {@link #stop}; {@link #describe} is for any thread.
+ * <p>Threading: one worker calls {@link #pass} and {@link #stop}; {@link #describe} is thread-safe.
  */
 public final class LogRestores {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);

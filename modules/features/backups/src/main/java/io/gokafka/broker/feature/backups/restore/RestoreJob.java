@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives the running restore while this broker leads the metadata.
  *
- * <p>Threading: one worker calls {@link #pass}; {@link #progress} is for any thread.
+ * <p>Threading: one worker calls {@link #pass}; {@link #progress} is thread-safe.
  */
 public final class RestoreJob {
     private static final System.Logger LOG = System.getLogger(RestoreJob.class.getName());

@@ -59,12 +59,12 @@ public final class Archive implements AutoCloseable {
         return store;
     }
 
-    /** The key of a backup's point. */
+    /** The key of a backup's manifest. */
     public static String keyOf(String backup) {
         return POINTS + backup;
     }
 
-    /** The ids of all backups, in ascending order. */
+    /** The IDs of all backups, in ascending order. */
     public List<BackupId> ids() throws InterruptedException {
         List<BackupId> ids = new ArrayList<>();
         store.list(
@@ -88,12 +88,12 @@ public final class Archive implements AutoCloseable {
                                         + "'; run 'gokafka backups list' to see the available backups"));
     }
 
-    /** Reads only the start of a point. */
+    /** Reads only the start of a manifest. */
     public Backup summary(BackupId id) throws InterruptedException {
         return read(POINTS + id, PointCodec.HEAD_BYTES, PointCodec::summary);
     }
 
-    /** Reads a point from the store. */
+    /** Reads a manifest from the store. */
     public Point point(BackupId id) throws InterruptedException {
         return read(POINTS + id, limits.maxPointBytes(), content -> {
             if (content.remaining() == limits.maxPointBytes()) {

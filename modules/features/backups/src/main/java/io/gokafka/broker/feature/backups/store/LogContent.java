@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Builds and parses the bytes of a {@link LogObject}. For one thread. */
+/** Builds and parses the bytes of a {@link LogObject}. Not thread-safe. */
 public final class LogContent {
     /** Including its header, the largest regular object fills two heap regions. */
     public static final int MAX_BATCH_BYTES = (8 << 20) - 1024;

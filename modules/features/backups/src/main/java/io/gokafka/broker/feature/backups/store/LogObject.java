@@ -89,7 +89,7 @@ public record LogObject(
                 id);
     }
 
-    /** A random id. */
+    /** A random ID. */
     public static long newId() {
         UUID random = UUID.randomUUID();
         return random.getMostSignificantBits() ^ random.getLeastSignificantBits();

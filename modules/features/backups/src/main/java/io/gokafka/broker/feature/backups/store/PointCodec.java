@@ -107,7 +107,7 @@ final class PointCodec {
         new TreeMap<>(settings).forEach((name, value) -> out.text(name).text(value));
     }
 
-    /** The summary at the start of a point; empty if the bytes are corrupt. Throws {@link ObjectStoreException} for a newer format. */
+    /** The summary at the start of a manifest; empty if the bytes are corrupt. Throws {@link ObjectStoreException} for a newer format. */
     static Optional<Backup> summary(ByteBuffer content) {
         return readHead(content.duplicate()).map(Head::summary);
     }
@@ -136,7 +136,7 @@ final class PointCodec {
                         version == VERSION && in.number() == 1));
     }
 
-    /** Like {@link #summary}, but decodes the entire point. */
+    /** Like {@link #summary}, but decodes the entire manifest. */
     static Optional<Point> decode(ByteBuffer content) {
         ByteBuffer in = content.duplicate();
         try {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A version is written as {@code NUMBER:ID}. A negative id stands for a softly deleted version. */
+/** A version is written as {@code NUMBER:ID}. A negative ID stands for a softly deleted version. */
 final class DeletedSchemasTest {
     private static RegistryContent registry(String versions) {
         List<ListSchemas.Entry> entries = Stream.of(versions.split(" ", -1))

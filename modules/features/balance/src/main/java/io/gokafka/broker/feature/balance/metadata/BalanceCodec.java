@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The values of the {@link BalanceRecord}s: the fields in order, and a size before each list. */
+/** Encodes {@link BalanceRecord}s: the fields in order, with a length before each list. */
 final class BalanceCodec {
     private static final Kind BALANCE_SET = new Kind(20, 1, FeatureLevel.BASE);
     private static final Kind PINS_SET = new Kind(21, 1, FeatureLevel.BASE);

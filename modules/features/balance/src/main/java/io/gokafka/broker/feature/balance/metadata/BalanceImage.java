@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the cluster's metadata says of balance, repair and draining. Immutable.
+ * The state of rebalancing, repair and draining in the cluster metadata. Immutable.
  *
- * @param pins the numbers of the pinned partitions, by their topic's id; no set is empty
- * @param drained the members that are in maintenance
- * @param lost the members whose replicas are made again elsewhere
+ * @param pins the pinned partition numbers by topic ID; no set is empty
+ * @param drained the brokers in maintenance
+ * @param lost the brokers whose partitions are being re-replicated elsewhere
  */
 public record BalanceImage(Mode mode, Map<UUID, Set<Integer>> pins, Set<BrokerId> drained, Set<BrokerId> lost) {
-    /** Of a cluster that an earlier version has made. */
+    /** The state of a cluster that was created before automatic rebalancing existed. */
     public static final BalanceImage EMPTY = new BalanceImage(Mode.NOT_STARTED, Map.of(), Set.of(), Set.of());
 
-    /** The balance in an image; cheap. */
+    /** The balance state in a cluster image. Cheap. */
     public static BalanceImage of(ClusterImage image) {
         BalanceState.View own = image.part(BalanceState.View.class).orElse(BalanceState.View.EMPTY);
         return new BalanceImage(
@@ -28,7 +28,7 @@ public record BalanceImage(Mode mode, Map<UUID, Set<Integer>> pins, Set<BrokerId
                 image.outOfService().lost());
     }
 
-    /** Whether balance leaves a partition alone. */
+    /** Whether rebalancing leaves a partition alone. */
     public boolean isPinned(UUID topic, int partition) {
         return pins.getOrDefault(topic, Set.of()).contains(partition);
     }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The part of the cluster's metadata that balance has. */
+/** Balance state in the cluster metadata. */
 public final class BalancePart implements MetadataPart {
     @Override
     public Optional<State> newState() {
         return Optional.of(new BalanceState());
     }
 
-    /** Pins the partitions in the batch of their placement, so balance never sees such a partition unpinned. */
+    /** Pins manually placed partitions in the same batch as their placement, so the balancer never sees them unpinned. */
     @Override
     public List<ClusterRecord> onPlacement(ClusterImage image, UUID topic, List<Integer> partitions) {
         BalanceImage balance = BalanceImage.of(image);

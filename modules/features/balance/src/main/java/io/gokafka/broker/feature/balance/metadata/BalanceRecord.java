@@ -7,17 +7,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 
-/** A record of balance in the cluster's metadata. */
+/** A metadata record of the balance feature. */
 public sealed interface BalanceRecord extends ClusterRecord.OfFeature {
     @Override
     default MetadataPart.Kind writeTo(DataOutputStream out) throws IOException {
         return BalanceCodec.write(this, out);
     }
 
-    /** An operator has started or paused balance and repair. */
+    /** An operator started or paused rebalancing and repair. */
     record BalanceSet(boolean isPaused) implements BalanceRecord {}
 
-    /** Balance leaves these partitions alone from now on, or may move them again. */
+    /** Pins partitions so that rebalancing leaves them alone, or unpins them. */
     record PinsSet(UUID topic, List<Integer> partitions, boolean isPinned) implements BalanceRecord {
         public PinsSet {
             partitions = List.copyOf(partitions);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The mode of balance, and the pinned partitions. For the metadata's thread. */
+/** The rebalancing mode and the pinned partitions. Used only on the metadata thread. */
 final class BalanceState implements MetadataPart.State {
     /** A stored log may start at any released level, and clusters created below this one never opted in to automatic rebalancing. */
     private static final int FIRST_LEVEL_WITH_BALANCE = 8;
@@ -40,8 +40,9 @@ final class BalanceState implements MetadataPart.State {
             case PinsSet r -> pin(r);
             case ClusterRecord.TopicDeleted r -> pins.remove(r.id());
             case ClusterRecord.BrokerRegistered _ -> hadBrokers = true;
-            // A cluster that has this level before its first broker is new. An upgraded cluster gets the level later,
-            // and waits for an operator.
+            // A cluster that reaches this level before its first broker registers is new. An upgraded cluster reaches
+            // it later, and waits
+            // for an operator to start rebalancing.
             case ClusterRecord.LevelRaised r
             when !hadBrokers && r.level().number() >= FIRST_LEVEL_WITH_BALANCE -> mode = Mode.ON;
             default -> {

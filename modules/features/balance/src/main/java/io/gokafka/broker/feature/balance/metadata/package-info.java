@@ -1,4 +1,4 @@
-/** The mode of balance and the pinned partitions in the cluster's metadata. */
+/** The rebalancing mode and the pinned partitions in the cluster metadata. */
 @NullMarked
 package io.gokafka.broker.feature.balance.metadata;
 

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** The cluster while a plan is made, with the rules that every change obeys. For one thread. */
+/** The planner's working model of the cluster, with the rules that every change must obey. Not thread-safe. */
 final class Board {
-    /** The brokers that take and give replicas. */
+    /** The brokers that can gain and lose replicas. */
     final int[] up;
 
     final List<List<Draft>> topics = new ArrayList<>();
     final Disks disks;
 
-    /** For each broker, over all topics. */
+    /** Per broker, across all topics. */
     final int[] replicas;
 
     final int[] leaders;
@@ -29,7 +29,7 @@ final class Board {
     private final boolean mayBalance;
     private long changes;
 
-    /** Without {@code mayBalance}, only the replicas that replace lost ones are placed. */
+    /** Without {@code mayBalance}, only replacements for lost replicas are placed. */
     Board(Layout layout, boolean mayBalance) {
         this.layout = layout;
         this.mayBalance = mayBalance;
@@ -80,7 +80,7 @@ final class Board {
         return states[broker] == Layout.State.LOST;
     }
 
-    /** Whether balance may change a partition. */
+    /** Whether rebalancing may change a partition. */
     boolean isFree(Draft partition) {
         if (!mayBalance || partition.freedom != Layout.Freedom.FREE) {
             return false;
@@ -93,14 +93,14 @@ final class Board {
         return true;
     }
 
-    /** Whether a replica may move, disks aside. No move spreads a partition worse over the racks. */
+    /** Whether a replica may move, ignoring disks. No move may worsen a partition's spread across racks. */
     boolean mayMove(Draft partition, int from, int to) {
         return !partition.has(to)
                 && (!partition.had(from) || isFree(partition))
                 && (racks[from] == racks[to] || inRackOf(partition, to) < inRackOf(partition, from));
     }
 
-    /** How many replicas of a partition are in a broker's rack. The replicas on lost brokers do not count. */
+    /** The number of a partition's replicas in a broker's rack, not counting lost brokers. */
     int inRackOf(Draft partition, int broker) {
         int count = 0;
         for (int replica : partition.replicas) {
@@ -126,7 +126,7 @@ final class Board {
         changes++;
     }
 
-    /** Grows with each change. */
+    /** Increases with every change. */
     long changes() {
         return changes;
     }

@@ -10,20 +10,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evens the use of the disks. Two brokers whose fills differ widely swap a large replica for a small one, so that the counts stay even and
- * balance has nothing to undo. Only a disk that is nearly full gives replicas away without a swap.
+ * Evens out disk usage. Two brokers whose usage differs widely swap a large replica for a small one, so that replica counts stay even and
+ * rebalancing has nothing to undo. Only a nearly full disk gives up replicas without a swap.
  */
 final class DiskSpread {
-    /** Fills may differ by this much. Logs grow and shrink by whole segments, and that must not cause moves. */
+    /** Usage may differ by this much. Logs grow and shrink by whole segments, which must not cause moves. */
     static final double WIDEST_GAP = 0.15;
 
-    /** A full disk is emptied down to this fill. That is above {@link Disks#ROOMY}, so balance does not refill the disk. */
+    /** A full disk is emptied down to this usage. It is above {@link Disks#ROOMY}, so rebalancing does not refill the disk. */
     private static final double RELIEVED = 0.85;
 
-    /** A smaller replica is not worth a move. */
+    /** A smaller replica is not worth moving. */
     private static final long MIN_BYTES = 1 << 20;
 
-    /** Bounds the time for one plan. The next plan goes on. */
+    /** Limits the time for one plan. The next plan continues the work. */
     private static final int MAX_SWAPS = 50;
 
     private record Swap(Draft large, Draft small) {
@@ -44,7 +44,7 @@ final class DiskSpread {
         this.counts = new TopicCounts(board, Load.REPLICAS);
     }
 
-    /** Moves the largest replicas off the disks that are nearly full. */
+    /** Moves the largest replicas off nearly full disks. */
     static void relieve(Board board) {
         for (int broker : byFill(board)) {
             if (board.disks.fill(broker) > Disks.FULL) {
@@ -67,7 +67,7 @@ final class DiskSpread {
         }
     }
 
-    /** The brokers that are up and know their disks, the emptiest first. */
+    /** The live brokers with known disk usage, emptiest first. */
     private static List<Integer> byFill(Board board) {
         return Arrays.stream(board.up)
                 .filter(broker -> board.disks.total(broker) > 0)
@@ -110,7 +110,7 @@ final class DiskSpread {
         return false;
     }
 
-    /** The swap that shifts the most bytes. The gap that a swap leaves the other way round is at most half as wide. */
+    /** The swap that shifts the most bytes. If it reverses the gap, the new gap is at most half as wide. */
     private Optional<Swap> bestSwap(int fuller, int emptier) {
         Map<Integer, Draft> smallestByTopic = new HashMap<>();
         Draft smallestSpare = null;

@@ -2,9 +2,9 @@ package io.gokafka.broker.feature.balance.plan;
 
 import java.util.List;
 
-/** The brokers' disks while a plan is made. A fill is the used part of a disk, from 0 to 1. */
+/** The brokers' disks during planning. A fill is the used fraction of a disk, from 0 to 1. */
 final class Disks {
-    /** Balance fills a disk up to here, or as far as the disk that the replica leaves. */
+    /** Rebalancing fills a disk up to this level, or to that of the disk that the replica leaves. */
     static final double ROOMY = 0.80;
 
     /** No plan fills a disk beyond this. */
@@ -37,9 +37,7 @@ final class Disks {
         return disk.total() <= 0 ? 1 : (double) (disk.total() - disk.free() + more) / disk.total();
     }
 
-    /**
-     * Whether a disk can take a replica and stay below a fill. The replicas that leave the disk make no room, because they may leave last.
-     */
+    /** Whether a disk can take a replica and stay below a limit. Departing replicas free no space, because they may leave last. */
     boolean fits(Draft partition, int broker, double limit) {
         if (partition.had(broker)) { // nothing is copied, but the plan may have moved the replica to make room
             return fill(broker, incoming[broker] - outgoing[broker] + partition.bytes) <= limit;
@@ -49,7 +47,7 @@ final class Disks {
         return fill(broker, more) <= limit && disk.free() - more >= 2 * disk.reserve();
     }
 
-    /** Whether a move for even counts leaves the target's disk with room. */
+    /** Whether a move that evens out counts leaves enough room on the target disk. */
     boolean allowsBalance(Draft partition, int from, int to) {
         return fits(partition, to, Math.clamp(fill(from) + SAME, ROOMY, FULL));
     }

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.balance.plan;
 
 import io.gokafka.api.request.DescribeBalance.Reason;
 
-/** One partition while a plan is made: where its replicas were, and where the plan has put them so far. */
+/** One partition during planning: where its replicas were, and where the plan has put them so far. */
 final class Draft {
     final int topic;
     final int number;
@@ -33,7 +33,7 @@ final class Draft {
         return indexOf(before, broker) >= 0;
     }
 
-    /** How many replicas the plan copies. */
+    /** The number of replicas that the plan copies. */
     int copies() {
         int copies = 0;
         for (int broker : replicas) {

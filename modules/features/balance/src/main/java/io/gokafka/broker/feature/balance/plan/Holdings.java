@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Which of some partitions put a {@link Load} on each broker. All shifts of these partitions must go through this class. */
+/** Indexes partitions by the brokers on which they put a {@link Load}. Every shift of these partitions must go through this class. */
 final class Holdings {
-    /** A choice compares so many partitions. More would make large clusters slow, and the choice hardly better. */
+    /** The number of partitions that a choice compares. More would be slow in large clusters, and hardly better. */
     private static final int COMPARED = 32;
 
     private final Board board;
@@ -35,10 +35,11 @@ final class Holdings {
     }
 
     /**
-     * The partition to shift between two brokers: the one with the least extra work, then with the lowest cost. Null when no partition can
-     * shift. The search begins with the partitions that have arrived last, because their shift is no extra work.
+     * The partition to shift between two brokers: the one with the least extra work, then the lowest cost. Null if none can shift. The
+     * search starts with the most recent arrivals, because shifting them is no extra work.
      */
-    @Nullable Draft choose(int from, int to, Predicate<Draft> isWanted, ToLongFunction<Draft> cost) {
+    @Nullable
+    Draft choose(int from, int to, Predicate<Draft> isWanted, ToLongFunction<Draft> cost) {
         Draft best = null;
         int minWork = Integer.MAX_VALUE;
         long lowestCost = Long.MAX_VALUE;
@@ -64,7 +65,7 @@ final class Holdings {
         shifted(partition, from, to);
     }
 
-    /** Notes a shift that the caller has made on the board. */
+    /** Records a shift that the caller has made on the board. */
     void shifted(Draft partition, int from, int to) {
         List<Draft> source = held.get(from);
         source.remove(source.lastIndexOf(partition));

@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What the planner knows of a cluster. Immutable.
+ * The planner's view of a cluster. Immutable.
  *
- * @param brokers every broker that has a replica, and every broker that may get one
+ * @param brokers every broker that has a replica or may get one
  */
 public record Layout(List<Broker> brokers, List<Topic> topics) {
     /** What a plan may do with a broker. */
     public enum State {
-        /** The broker takes and gives replicas. */
+        /** The broker can gain and lose replicas. */
         UP,
-        /** The broker is down, drained or leaving. Balance leaves its partitions alone. */
+        /** The broker is down, drained or leaving. Rebalancing leaves its partitions alone. */
         AWAY,
-        /** The broker's replicas are made again on other brokers. */
+        /** The broker's partitions are re-replicated onto other brokers. */
         LOST
     }
 
@@ -31,16 +31,16 @@ public record Layout(List<Broker> brokers, List<Topic> topics) {
         FIXED
     }
 
-    /** A broker. A broker without a rack counts as its own rack. */
+    /** A broker. One without a rack counts as its own rack. */
     public record Broker(BrokerId id, Optional<String> rack, State state, Disk disk) {}
 
-    /** A disk, in bytes. The broker refuses records while less than {@code reserve} is free. */
+    /** A disk, in bytes. The broker rejects records while less than {@code reserve} is free. */
     public record Disk(long total, long free, long reserve) {
-        /** Such a disk takes no replica. */
+        /** A disk of unknown size, which takes no replicas. */
         public static final Disk UNKNOWN = new Disk(0, 0, 0);
     }
 
-    /** A topic, with its partitions in the order of their numbers. */
+    /** A topic, with its partitions in numeric order. */
     public record Topic(UUID id, String name, List<Partition> partitions) {}
 
     /**

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 
-/** Shifts load straight from the broker with the most to the broker with the least, as long as their gap is too wide. */
+/** Shifts load directly from the most to the least loaded broker, for as long as their gap is too wide. */
 final class Levelling {
     /** Shifts one unit of load, if possible. */
     interface Shift {
@@ -14,16 +14,16 @@ final class Levelling {
     private Levelling() {}
 
     /**
-     * Ends when no pair of brokers with too wide a gap can shift. Each shift lowers the sum of the squared loads, so the end comes.
+     * Runs until no pair of brokers with too wide a gap can shift. It terminates because each shift lowers the sum of the squared loads.
      *
-     * @param load a broker's load now
-     * @param tieBreak of two brokers with the same load, the one with the higher value gives first and takes last; from 0
-     * @param tolerance the widest gap that stays; 1 or more
+     * @param load a broker's current load
+     * @param tieBreak among equally loaded brokers, the one with the higher value gives first and takes last; not negative
+     * @param tolerance the widest acceptable gap; at least 1
      */
     static void run(Board board, IntUnaryOperator load, int[] tieBreak, int tolerance, Shift shift) {
         IntToLongFunction rank = broker -> ((long) load.applyAsInt(broker) << Integer.SIZE) + tieBreak[broker];
         long before;
-        do { // a shift may open a way that was closed earlier in the round
+        do { // a shift may enable one that was blocked earlier in the round
             before = board.changes();
             round(board, load, rank, tolerance, shift);
         } while (board.changes() != before);
@@ -48,7 +48,7 @@ final class Levelling {
         }
     }
 
-    /** The broker that is up and has the highest rank; -1 when all are left out. */
+    /** The live broker with the highest rank, or -1 if all are excluded. */
     static int highest(Board board, IntToLongFunction rank, BitSet leftOut) {
         int highest = -1;
         for (int broker : board.up) {

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.balance.plan;
 
 import io.gokafka.api.request.DescribeBalance.Reason;
 
-/** What is spread evenly over the brokers. The same searches serve both kinds. */
+/** The kinds of load that are spread evenly across brokers. The same searches serve both. */
 enum Load {
     REPLICAS {
         @Override
@@ -61,13 +61,13 @@ enum Load {
     /** How many of a partition's first replicas carry this load. */
     abstract int holders(Draft partition);
 
-    /** The load of each broker over all topics. The board keeps the array up to date. */
+    /** Each broker's load across all topics. The board keeps the array up to date. */
     abstract int[] totals(Board board);
 
-    /** Whether the load that a partition puts on one broker can go to another broker that is up. */
+    /** Whether a partition's load on one broker can shift to another live broker. */
     abstract boolean canShift(Board board, Draft partition, int from, int to);
 
-    /** What a shift adds to the plan: 1 for a new change, 0 when a planned change gets another target, -1 when a planned change is undone. */
+    /** What a shift adds to the plan: 1 for a new change, 0 if it retargets a planned change, and -1 if it undoes one. */
     abstract int extraWork(Draft partition, int from, int to);
 
     abstract void shift(Board board, Draft partition, int from, int to);

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What the planner would change. Immutable.
+ * The changes that the planner proposes. Immutable.
  *
- * @param steps at most one for each partition. They may be taken in any order: the disks have room for all of them at once
- * @param unrepaired how many partitions keep a replica on a lost broker
+ * @param steps at most one per partition. They can run in any order, because the disks have room for all of them at once
+ * @param unrepaired the number of partitions that keep a replica on a lost broker
  */
 public record Plan(List<Step> steps, int unrepaired) {
     /** Nothing to do. */
     public static final Plan EMPTY = new Plan(List.of(), 0);
 
     /**
-     * The change of one partition. Both lists have the preferred leader first.
+     * The change to one partition. Both lists have the preferred leader first.
      *
-     * @param bytes what the new replicas copy
+     * @param bytes the amount that the new replicas must copy
      */
     public record Step(
             UUID topicId,
@@ -34,7 +34,7 @@ public record Plan(List<Step> steps, int unrepaired) {
             return to.stream().filter(broker -> !from.contains(broker)).toList();
         }
 
-        /** False when only the preferred leader changes. */
+        /** False if only the preferred leader changes. */
         public boolean isMove() {
             return reason != Reason.LEADERS;
         }

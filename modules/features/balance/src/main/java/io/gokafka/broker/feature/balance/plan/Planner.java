@@ -1,14 +1,15 @@
 package io.gokafka.broker.feature.balance.plan;
 
 /**
- * Plans balance and repair. Pure: the same layout gives the same plan. A large cluster takes CPU time, so do not call this on a virtual thread.
+ * Plans rebalancing and repair. Pure: the same layout gives the same plan. It is CPU-bound for a large cluster, so do not call it on a
+ * virtual thread.
  *
- * <p>The goals, the most important first: no replica on a lost broker; the widest spread over racks; no full disk; even replicas in each topic;
- * even replicas over all topics; even disks; even leaders in each topic; even leaders over all topics. No goal is pursued at the cost of a more
- * important goal, and each change brings its own goal nearer. That is why the plans come to rest.
+ * <p>The goals, in order of priority: no replica on a lost broker; the widest spread across racks; no full disk; even replicas within each
+ * topic; even replicas overall; even disk usage; even leaders within each topic; even leaders overall. No goal is pursued at the expense of
+ * a higher one, and every change advances its own goal, so the plans converge.
  */
 public final class Planner {
-    /** A later goal can open a way for an earlier one. That is rare, and what remains after these rounds is left to the next plan. */
+    /** A later goal can unblock an earlier one. That is rare, and whatever remains after these rounds is left to the next plan. */
     private static final int MAX_ROUNDS = 4;
 
     private Planner() {}

@@ -4,7 +4,7 @@ import io.gokafka.api.request.DescribeBalance.Reason;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds a new broker for the replicas of one topic that cannot stay: on a lost broker, or in a crowded rack. */
+/** Finds new brokers for a topic's replicas that are on a lost broker or in a crowded rack. */
 final class Rehoming {
     private final Board board;
     private final List<Draft> topic;
@@ -15,7 +15,7 @@ final class Rehoming {
         this.topic = topic;
     }
 
-    /** A lost replica is replaced even when only a crowded rack has room: a copy there is better than no copy. */
+    /** A lost replica is replaced even if only a crowded rack has room, since a replica there is better than none. */
     static void replaceLost(Board board, List<Draft> topic) {
         Rehoming rehoming = new Rehoming(board, topic);
         for (Draft partition : topic) {
@@ -27,7 +27,7 @@ final class Rehoming {
         }
     }
 
-    /** Moves a replica to a rack that has at least two replicas of the partition fewer than the replica's own rack. */
+    /** Moves a replica to a rack that has at least two fewer of the partition's replicas than its current rack. */
     static void spreadOverRacks(Board board, List<Draft> topic) {
         Rehoming rehoming = new Rehoming(board, topic);
         for (Draft partition : topic) {
@@ -51,7 +51,7 @@ final class Rehoming {
         return worst;
     }
 
-    /** Returns false when no broker with room is in a rack that has at most {@code mostInRack} replicas of the partition. */
+    /** Returns false if no broker with room is in a rack with at most {@code mostInRack} of the partition's replicas. */
     private boolean move(Draft partition, int from, int mostInRack, Reason why) {
         Comparator<Integer> better = Comparator.<Integer>comparingInt(broker -> board.inRackOf(partition, broker))
                 .thenComparing(broker -> !board.disks.fits(partition, broker, Disks.ROOMY))

@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.balance.plan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The load of each topic on each broker, for changes that span topics. A topic is counted when it is first asked for. */
+/** Each topic's load on each broker, for changes that span topics. Topics are counted on first use. */
 final class TopicCounts {
     private final Board board;
     private final Load load;
@@ -15,7 +15,7 @@ final class TopicCounts {
         this.counts = new int[board.topics.size()][];
     }
 
-    /** Whether the topic of a partition is no less even after a shift of that partition. */
+    /** Whether shifting a partition leaves its topic at least as even as before. */
     boolean staysEven(Draft partition, int from, int to) {
         List<Draft> topic = board.topics.get(partition.topic);
         if (topic.size() == 1) {
@@ -29,7 +29,7 @@ final class TopicCounts {
         return ofTopic[from] > ofTopic[to];
     }
 
-    /** Notes a shift that the caller has made on the board. */
+    /** Records a shift that the caller has made on the board. */
     void shifted(Draft partition, int from, int to) {
         int[] ofTopic = counts[partition.topic];
         if (ofTopic != null) {

@@ -8,10 +8,10 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads the replicas or the leaders of one topic, until the brokers differ by at most one, or as far as racks, disks and pins allow.
+ * Spreads one topic's replicas or leaders until the brokers differ by at most one, or as far as racks, disks and pins allow.
  *
- * <p>Direct shifts do most of the work. The rest needs chains, such as "A gives to B, and B gives another partition to C". When no chain
- * leads from a broker to a broker with two fewer, the spread is the most even one possible: the chains are the augmenting paths of a flow.
+ * <p>Direct shifts do most of the work. The rest needs chains, such as "A gives to B, and B gives another partition to C". These are the
+ * augmenting paths of a flow, so when no chain leads from a broker to one with two fewer, the spread is as even as possible.
  */
 final class TopicSpread {
     private static final long MEBIBYTE = 1 << 20;
@@ -49,7 +49,7 @@ final class TopicSpread {
         return counts;
     }
 
-    /** The highest count minus the lowest count, of the brokers that are up. */
+    /** The difference between the highest and lowest count among live brokers. */
     static int gap(Board board, int[] counts) {
         int most = 0;
         int least = Integer.MAX_VALUE;
@@ -72,7 +72,7 @@ final class TopicSpread {
         return partition != null;
     }
 
-    /** A partition of the usual size keeps the disks in proportion to the counts. A follower's move changes no leader. */
+    /** A partition of typical size keeps disk usage proportional to the counts. Moving a follower changes no leader. */
     private @Nullable Draft choose(int from, int to) {
         return holdings.choose(from, to, _ -> true, partition -> {
             long quartersOff = 4 * Math.abs(partition.bytes - usualBytes) / (usualBytes + MEBIBYTE);
@@ -92,7 +92,7 @@ final class TopicSpread {
         return Levelling.highest(board, broker -> ((long) count(broker) << Integer.SIZE) + totals[broker], settled);
     }
 
-    /** Searches the shortest chain, breadth first. Without a chain, no broker that the search has reached can give any more. */
+    /** Finds the shortest chain by breadth-first search. If there is none, no broker that the search reached can give any more. */
     private void followChain(int source, BitSet settled) {
         if (!hasTaker(source, settled)) {
             settled.set(0, board.brokerCount());

@@ -3,11 +3,11 @@ package io.gokafka.broker.feature.balance.plan;
 import java.util.Arrays;
 
 /**
- * Spreads replicas or leaders over all topics, and makes no topic less even. Without this, a new broker would get nothing from topics with few
- * partitions.
+ * Spreads replicas or leaders across all topics, without making any topic less even. Otherwise a new broker would get nothing from topics
+ * with few partitions.
  */
 final class TotalSpread {
-    /** A gap of two, or of a twentieth of the mean, stays. Otherwise nearly each deletion of a topic would move other topics. */
+    /** A gap of two, or of 5% of the mean, is tolerated. Otherwise almost every topic deletion would move other topics. */
     private static final int MIN_TOLERANCE = 2;
 
     private static final int TOLERATED_PART = 20;

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Tells quickly whether any of some ACLs is about a resource. Immutable. */
+/** An index that tells whether any of a set of ACLs applies to a resource. Immutable. */
 final class AclCoverage {
     private final Set<String> names = new HashSet<>();
     private final Set<String> prefixes = new HashSet<>();
 
-    /** Of the ACLs for one type of resource. */
+    /** Indexes the ACLs for one resource type. */
     AclCoverage(List<Acl> acls, ResourceType type) {
         acls.stream()
                 .filter(acl -> acl.type() == type)
                 .forEach(acl -> (acl.prefixed() ? prefixes : names).add(acl.name()));
     }
 
-    /** Of the ACLs that allow somebody an operation. */
+    /** Indexes the ACLs that allow anyone an operation. */
     static AclCoverage allowing(List<Acl> acls, ResourceType type, Operation operation) {
         return new AclCoverage(
                 acls.stream()

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Says what a broker of the source gives its clients, and this broker does not. Pure.
+ * Finds what a source broker offers its clients that this broker does not. Pure.
  *
- * @param settings of this broker
+ * @param settings this broker's settings
  * @param protocols this broker's security protocols, each with its SASL mechanisms
  */
 record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> protocols) {
@@ -23,7 +23,7 @@ record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> 
             "kafka.security.authorizer.AclAuthorizer",
             "kafka.security.auth.SimpleAclAuthorizer");
 
-    /** A bound for a timeout that clients choose. A broker refuses a client beyond the bound. */
+    /** A bound on a timeout that clients choose. Brokers reject clients that exceed it. */
     private record Bound(String kafkaName, String ownName, boolean isUpper) {}
 
     private static final List<Bound> BOUNDS = List.of(
@@ -53,7 +53,7 @@ record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> 
         return found;
     }
 
-    /** What decides about rights at the source, and cannot be read. */
+    /** The source's authorization mechanisms that a link cannot read. */
     static List<String> unreadableRights(SourceBroker source) {
         List<String> found = new ArrayList<>();
         if (source.superUsers().isEmpty()) {
@@ -83,7 +83,7 @@ record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> 
                     + remedyForProtocol(listener.protocol()));
         }
         for (String mechanism : new TreeSet<>(listener.mechanisms())) {
-            // A new listener would offer the mechanisms for passwords by itself.
+            // A new listener would offer the password mechanisms by default.
             boolean isLacking = offered == null
                     ? !isForPasswords(mechanism)
                             && protocols.values().stream().noneMatch(each -> each.contains(mechanism))

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds the topics and groups that applications can use at the source, and that no ACL opens here. Pure.
+ * Finds the topics and groups that applications can use at the source, but that no ACL allows here. Pure.
  *
- * @param openBecause why a resource without an ACL is open at the source, as a sentence; empty when that is not known to be so
+ * @param openBecause a sentence on why resources without ACLs are open at the source; empty if they are not known to be
  * @param there the source's ACLs
- * @param here this cluster's ACLs, with those that the link will copy
+ * @param here this cluster's ACLs, including those that the link will copy
  */
 record ClosedResources(Optional<String> openBecause, List<Acl> there, List<Acl> here) {
     static Optional<String> openBecause(SourceBroker broker) {
@@ -25,7 +25,7 @@ record ClosedResources(Optional<String> openBecause, List<Acl> there, List<Acl> 
         };
     }
 
-    /** The topics that are open to everybody at the source, and that only super users could read or write here. */
+    /** The topics that are open to everyone at the source, but that only super users could read or write here. */
     List<String> lockedTopics(List<String> topics) {
         Predicate<String> isLocked = isOpenThere(ResourceType.TOPIC)
                 .and(isClosedHere(ResourceType.TOPIC, Operation.READ))
@@ -33,7 +33,7 @@ record ClosedResources(Optional<String> openBecause, List<Acl> there, List<Acl> 
         return topics.stream().filter(isLocked).toList();
     }
 
-    /** The resources on which somebody has a right at the source, and only super users have that right here. */
+    /** The resources on which someone has a permission at the source that only super users have here. */
     List<String> closed(ResourceType type, Operation operation, List<String> names) {
         Predicate<String> isClosed = isOpenThere(type)
                 .or(AclCoverage.allowing(there, type, operation)::covers)
@@ -41,7 +41,7 @@ record ClosedResources(Optional<String> openBecause, List<Acl> there, List<Acl> 
         return names.stream().filter(isClosed).toList();
     }
 
-    /** At Kafka, any ACL of any user closes a resource to all other users. */
+    /** In Kafka, any ACL on a resource closes it to all other users. */
     private Predicate<String> isOpenThere(ResourceType type) {
         AclCoverage named = new AclCoverage(there, type);
         return name -> openBecause.isPresent() && !named.covers(name);

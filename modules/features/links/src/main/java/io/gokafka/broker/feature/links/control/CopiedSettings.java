@@ -19,13 +19,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A source topic's settings as a copy gets them. The source's defaults are copied too, because this cluster's retention may be shorter.
+ * A source topic's settings as its mirror topic gets them. The source's defaults are included, because this cluster's default retention may
+ * be shorter.
  *
- * @param followed the settings that the copy has for as long as it is a copy
- * @param unset the settings that are copied only while the source's topic sets them, such as the switch of dead letters
- * @param leftOut the settings that this cluster refuses, and those that demand a schema id that this cluster lacks, as {@code name=value}
- * @param tiering the settings of tiered storage for a copy that has no {@code remote.storage.enable} yet. Later changes are not followed, because
- *     switching tiering off deletes records
+ * @param followed the settings that are kept in sync until the topic is promoted
+ * @param unset the settings that are copied only while the source topic sets them, such as the dead-letter switch
+ * @param leftOut as {@code name=value}, the settings that this cluster rejects, and those that require schema IDs that it does not have
+ * @param tiering the tiered storage settings for a mirror topic that has no {@code remote.storage.enable} yet. Later changes are not
+ *     followed, because disabling tiering deletes records
  */
 record CopiedSettings(
         Map<String, String> followed, Set<String> unset, List<String> leftOut, Map<String, String> tiering) {
@@ -34,25 +35,25 @@ record CopiedSettings(
     private static final String CLEANUP = "cleanup.policy";
     private static final String RETENTION_BYTES = "retention.bytes";
 
-    /** The settings by which Confluent's and Redpanda's topics demand schema ids. */
+    /** The settings with which Confluent and Redpanda topics require schema IDs. */
     private static final Pattern OF_SCHEMAS = Pattern.compile(
             "(confluent|redpanda)\\.(key|value)\\.(schema\\.(id\\.)?validation|subject\\.name\\.strategy)");
 
-    /** Kafka before 3.6 has one limit for the past and the future. */
+    /** Kafka before 3.6 has a single limit for past and future timestamps. */
     private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
 
     /**
-     * Sorts the settings of a source's topic.
+     * Classifies a source topic's settings.
      *
      * @param hasSchemas whether the link copies the source's schemas
-     * @param canTier whether this cluster can tier topics
+     * @param canTier whether this cluster has tiered storage
      */
     static CopiedSettings of(SourceTopics.Settings source, boolean hasSchemas, boolean canTier) {
         Map<String, String> followed = new TreeMap<>();
         List<String> leftOut = new ArrayList<>();
         Set<String> unset = new TreeSet<>();
         translated(source.effective()).forEach((name, value) -> {
-            // Producers would be refused after the promotion unless this cluster's registry had the source's ids.
+            // Producers would be rejected after the promotion unless this cluster's registry has the source's IDs.
             boolean lacksSchemas = OF_SCHEMAS.matcher(name).matches() && !hasSchemas;
             boolean isCopied = TopicSetting.hasEffect(name)
                     && !OF_REPLICAS.contains(name)
@@ -92,7 +93,7 @@ record CopiedSettings(
         return Collections.unmodifiableMap(tiering);
     }
 
-    /** Changes the settings of a copy. Settings that links do not follow stay. */
+    /** Updates a mirror topic's settings, leaving alone those that links do not follow. */
     void applyTo(Map<String, String> configs) {
         configs.keySet().removeIf(TopicSetting::isFollowedByCopies);
         configs.keySet().removeAll(unset);
@@ -102,7 +103,7 @@ record CopiedSettings(
         }
     }
 
-    /** What is left out of a topic. */
+    /** The settings that a topic does not get. */
     List<Finding> findings(String topic) {
         return leftOut.stream()
                 .map(setting -> Finding.of(
@@ -119,12 +120,15 @@ record CopiedSettings(
         return OF_SCHEMAS.matcher(name).matches() ? "requires the source's schemas" : "is not supported";
     }
 
-    /** The settings of a new copy. Producers would fail after the promotion if {@code min.insync.replicas} were above the replicas here. */
+    /**
+     * The settings of a new mirror topic. Producers would fail after the promotion if {@code min.insync.replicas} exceeded the replication
+     * factor here.
+     */
     static Map<String, String> ofNewCopy(
             SourceTopics.Settings source, boolean hasSchemas, boolean canTier, int replicas) {
         Map<String, String> configs = new TreeMap<>();
         of(source, hasSchemas, canTier).applyTo(configs);
-        // From now on, only this cluster's operator changes the guard.
+        // From now on, only this cluster's operator changes the deletion protection.
         if (Boolean.parseBoolean(source.effective().get(TopicSetting.DELETION_PROTECTION))) {
             configs.put(TopicSetting.DELETION_PROTECTION, "true");
         }
@@ -135,7 +139,7 @@ record CopiedSettings(
         return configs;
     }
 
-    /** Says in this cluster's terms what Kafka can say in other ways. Leaving those values out would shorten the retention. */
+    /** Translates settings that Kafka can express in other ways. Dropping them would shorten the retention. */
     private static Map<String, String> translated(Map<String, String> effective) {
         Map<String, String> settings = new TreeMap<>(effective);
         String difference = settings.remove(TIMESTAMP_DIFFERENCE);
@@ -147,7 +151,7 @@ record CopiedSettings(
             settings.putAll(Map.of(CLEANUP, "delete", "retention.ms", "-1", RETENTION_BYTES, "-1"));
         }
         settings.computeIfPresent(RETENTION_BYTES, (_, bytes) -> bytes.startsWith("-") ? "-1" : bytes);
-        settings.remove(TopicSetting.DELIVERY_DELAY, "0"); // only a real delay needs a higher feature level
+        settings.remove(TopicSetting.DELIVERY_DELAY, "0"); // zero is the default
         return settings;
     }
 

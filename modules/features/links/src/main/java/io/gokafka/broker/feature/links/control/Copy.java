@@ -17,20 +17,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A topic of a link at one moment.
+ * A snapshot of one of a link's topics.
  *
- * @param record what the metadata says of the topic
- * @param partitions those whose leaders have answered, by number
+ * @param record the topic's metadata record
+ * @param partitions those whose leaders responded, in partition order
  */
 record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
-    /** The existing topics of a link, by name. A promoted topic has no partitions here. */
+    /** A link's existing topics, sorted by name. Promoted topics have no partitions here. */
     static List<Copy> allOf(ClusterImage image, UUID link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
         return image.copies().ownedBy(link).stream()
                 .flatMap(record -> of(image, record, record.state() == CopyState.PROMOTED ? Map.of() : reports))
                 .toList();
     }
 
-    /** The promoted topics of a link. The ends of their partitions are those at the promotion. */
+    /** A link's promoted topics, with their end offsets as of the promotion. */
     static List<Copy> promotedOf(ClusterImage image, UUID link, Map<ClusterImage.PartitionKey, CopyStatus> reports) {
         return image.copies().ownedBy(link).stream()
                 .filter(record -> record.state() == CopyState.PROMOTED)
@@ -62,12 +62,12 @@ record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
         return record.state();
     }
 
-    /** Whether the leaders of all partitions have answered. */
+    /** Whether every partition's leader responded. */
     boolean isComplete() {
         return partitions.size() == partitionCount;
     }
 
-    /** Whether a topic of the source is the one that was copied, and not a later topic of the same name. */
+    /** Whether a source topic is the one being mirrored, and not a later topic with the same name. */
     boolean isOf(UUID sourceTopic) {
         return record.sourceTopic().map(sourceTopic::equals).orElse(true);
     }
@@ -80,7 +80,7 @@ record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
         return IntStream.range(0, partitionCount).mapToObj(p -> new TopicPartition(name(), p));
     }
 
-    /** Asks the source where the partitions of some copies start and end. */
+    /** Asks the source for the start and end offsets of these topics' partitions. */
     static Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds(Source source, List<Copy> copies) {
         return copies.isEmpty()
                 ? Map.of()
@@ -88,7 +88,7 @@ record Copy(CopySet record, int partitionCount, List<CopyStatus> partitions) {
                         .bounds(copies.stream().flatMap(Copy::allPartitions).toList());
     }
 
-    /** As {@link #bounds}, for the partitions that the source's topics of these names have now. */
+    /** Like {@link #bounds}, for the partitions that the source topics with these names have now. */
     static Map<TopicPartition, Outcome<SourceLogs.Bounds>> presentBounds(Source source, List<Copy> copies) {
         Set<String> names = copies.stream().map(Copy::name).collect(Collectors.toSet());
         return names.isEmpty()

@@ -63,7 +63,7 @@ final class EarlyGroups implements SourcePositions.Check {
     @Override
     public CompletableFuture<Void> confirmNone(
             ClusterImage image, GroupType type, String group, Collection<TopicPartition> partitions) {
-        // Earlier versions copy no position to a group with members, so the wait would never end.
+        // Below this level, brokers copy no positions to a group with members, so the wait would never end.
         if (LinksImage.of(image).links().isEmpty() || !image.level().includes(FeatureLevel.REMOVALS)) {
             return CompletableFuture.completedFuture(null);
         }

@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 
 /** Turns findings into sentences. Pure. */
 final class Findings {
-    /** Thousands of groups may fail alike. */
+    /** Thousands of groups may fail in the same way. */
     private static final int MAX_SENTENCES = 10;
 
     private Findings() {}
 
-    /** Whether this cluster lacks something that the source has. */
+    /** Whether this cluster is missing something that the source has. */
     static boolean isLack(Finding finding) {
         return finding.kind() != Finding.Kind.NOTE;
     }
@@ -27,7 +27,7 @@ final class Findings {
         return finding.kind() == Finding.Kind.MISSING || finding.kind() == Finding.Kind.OBSTACLE;
     }
 
-    /** One sentence for the chosen findings with the same text. */
+    /** One sentence for each distinct text among the selected findings. */
     static List<String> sentences(Collection<Finding> findings, Predicate<Finding> chosen) {
         return sentences(findings, chosen, MAX_SENTENCES);
     }

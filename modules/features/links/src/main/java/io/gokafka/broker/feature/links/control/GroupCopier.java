@@ -27,34 +27,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Copies the offsets of a link's consumer groups, and the positions of its share groups. For one round. */
+/** Copies the offsets of a link's consumer groups and the positions of its share groups. Used for one round. */
 final class GroupCopier {
-    /** How many groups' offsets are in memory at once. */
+    /** The number of groups whose offsets are held in memory at once. */
     private static final int GROUPS_AT_ONCE = 200;
 
     private final ImportRound round;
     private final Source source;
     private final Set<String> queues = new HashSet<>();
 
-    /** The queues without members, whose finished jobs may be asked for. Empty once the source has refused that. */
+    /** The queues without members, whose finished jobs can be requested. Cleared once the source rejects such a request. */
     private final Set<String> idleQueues = new HashSet<>();
 
-    /** The groups with a position in a topic of this round. */
+    /** The groups with a position in one of this round's topics. */
     private final Set<String> readers = new TreeSet<>();
 
-    /** The groups that read only other topics, or whose positions are unknown. Their settings are not this round's business. */
+    /** The groups that read only other topics, or whose positions are unknown. This round leaves their settings alone. */
     private final Set<String> others = new HashSet<>();
 
     private final Set<Finding> unplaced = new HashSet<>();
 
     /**
-     * What the source has told of one group.
+     * What the source reported about one group.
      *
-     * @param <S> the state's values
+     * @param <S> the state's value type
      */
     private record Reading<S>(S state, Set<TopicPartition> partitions) {}
 
-    /** Reads some groups. */
+    /** Reads a batch of groups. */
     private interface Reader<S> {
         Map<String, Outcome<Reading<S>>> read(List<String> groups) throws InterruptedException;
     }
@@ -64,7 +64,7 @@ final class GroupCopier {
         this.source = source;
     }
 
-    /** Returns whether the source has listed its groups. */
+    /** Returns whether the source listed its groups. */
     boolean copyPositions() throws InterruptedException {
         boolean hasOffsets = !round.knows(GroupOffsets.class)
                 || round.attempt(
@@ -122,7 +122,7 @@ final class GroupCopier {
         }
     }
 
-    /** The groups that have positions in the round's topics, or had some. */
+    /** The groups that have, or once had, positions in the round's topics. */
     private <S> Map<String, Reading<S>> relevant(String noun, Map<String, Outcome<Reading<S>>> answers, Marks copied)
             throws InterruptedException {
         Map<String, Reading<S>> readings = new TreeMap<>();
@@ -183,7 +183,7 @@ final class GroupCopier {
         });
     }
 
-    /** Another gokafka exports whole positions, with attempts and pauses. */
+    /** A gokafka source exports complete positions, including delivery attempts and backoffs. */
     private Map<String, Outcome<Reading<QueuePositions>>> positions(List<String> groups) throws InterruptedException {
         Map<String, Outcome<Reading<QueuePositions>>> answers = new TreeMap<>();
         for (String group : groups) {
@@ -222,7 +222,7 @@ final class GroupCopier {
         return new Reading<>(queue, queue.positions().keySet());
     }
 
-    /** The groups that this round has left without a copied position. */
+    /** The groups that still have no copied position after this round. */
     Set<Finding> unplaced() {
         return unplaced;
     }
@@ -232,7 +232,7 @@ final class GroupCopier {
         return new GroupSettingsCopier.Seen(queues, readers, others);
     }
 
-    /** The wanted groups among those of the source and those that were copied. */
+    /** The matching groups, among the source's and those copied earlier. */
     static List<List<String>> chunks(ImportRound round, Stream<String> ofSource, Marks copied) {
         return Stream.concat(ofSource, copied.all().stream())
                 .filter(new Wildcards(round.scope().groups()))

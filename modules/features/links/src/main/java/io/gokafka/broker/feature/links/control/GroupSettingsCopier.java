@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Copies the settings of the groups that read a link's topics, and of the groups that read nothing yet. For one round. */
+/** Copies the settings of the groups that read a link's topics, and of those that read nothing yet. Used for one round. */
 record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
     /**
-     * What the round has found out about the source's groups.
+     * What the round learned about the source's groups.
      *
      * @param queues the share groups
-     * @param readers the groups with a position in a topic of the round
+     * @param readers the groups with a position in one of the round's topics
      * @param others the groups that read other topics, or whose positions are unknown
      */
     record Seen(Set<String> queues, Set<String> readers, Set<String> others) {}
 
-    /** Returns the findings of what the source has refused; the round has them too. */
+    /** Returns the findings about what the source rejected, and also adds them to the round. */
     List<Finding> copy() throws InterruptedException {
         List<Finding> refused = new ArrayList<>();
         List<SourceException> silence = new ArrayList<>();
@@ -46,7 +46,8 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
             var settings = source.groups().settings(own);
             for (String group : own) {
                 if (settings.get(group) instanceof Outcome.Failed<Map<String, String>>(SourceException.Refused _)) {
-                    // A queue without its settings may skip or drop jobs. Those of a consumer group are timeouts.
+                    // A queue without its settings may skip or drop jobs, whereas a consumer group's settings are only
+                    // timeouts.
                     refused.add(Finding.of(
                             seen.queues().contains(group) && seen.readers().contains(group)
                                     ? Finding.Kind.MISSING
@@ -58,7 +59,7 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
                             GroupCopier.what("settings", group),
                             () -> copy(group, GroupCopier.valueOf(settings, group), copied, silence));
                     if (!silence.isEmpty()) {
-                        throw silence.getFirst(); // each further group would wait for a timeout too
+                        throw silence.getFirst(); // every further group would time out too
                     }
                 }
             }
@@ -69,7 +70,7 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
 
     private void copy(String group, Map<String, String> settings, Marks copied, List<SourceException> silence)
             throws InterruptedException {
-        // A group that has moved here may be cleaned up at the source.
+        // A group that has migrated here may be cleaned up at the source.
         boolean mayHaveMoved = round.hasPromotedTopics() && !seen.readers().contains(group);
         boolean mayHaveAny = copied.all().contains(group) || round.scope().overwrites();
         if (settings.isEmpty() && (mayHaveMoved || !mayHaveAny)) {

@@ -29,15 +29,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * One reading of a source's state, and its import by the features. Collects what stays different.
+ * One read of a source's state and its import by the features. Collects the remaining differences.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 final class ImportRound {
-    /** Begins the text of a step that has failed. */
+    /** The prefix of a failed step's message. */
     static final String CANNOT_COPY = "The link cannot copy ";
 
-    /** These refusals end when a broker has caught up, or a member has left. */
+    /** These errors clear once a broker has caught up or a member has left. */
     private static final Set<ErrorCode> PASSING = EnumSet.of(
             ErrorCode.UNKNOWN_TOPIC,
             ErrorCode.UNKNOWN_PARTITION,
@@ -47,24 +47,24 @@ final class ImportRound {
 
     /** What a round is for. */
     enum Mode {
-        /** The link's regular work. */
+        /** A periodic sync. */
         FOLLOW,
-        /** The last round of a promotion. A group fails while an open transaction holds offsets of the group. */
+        /** The final round of a promotion. A group fails while an open transaction holds offsets for it. */
         PROMOTE,
-        /** The last round of a forced promotion. */
+        /** The final round of a forced promotion. */
         FORCE,
-        /** Imports, and then compares with the same reading. */
+        /** Imports, and then compares against the same read. */
         VERIFY,
         /** Only compares. */
         COMPARE
     }
 
-    /** A part of a round that may fail alone. */
+    /** A part of a round that can fail independently. */
     interface Step {
         void run() throws InterruptedException;
     }
 
-    /** How much of one kind of state was looked at: the parts with entries, the entries, and the findings of differences. */
+    /** Counts, for one kind of state, the nonempty parts, the entries and the differences found. */
     record Tally(int parts, int entries, int differences) {
         static final Tally NONE = new Tally(0, 0, 0);
 
@@ -84,14 +84,14 @@ final class ImportRound {
     private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
     private final Map<Class<?>, Tally> tallies = new ConcurrentHashMap<>();
 
-    /** Throws {@code NOT_LEADER} when the round would import, and this broker does not lead the metadata. */
+    /** Throws {@code NOT_LEADER} if the round would import and this broker is not the metadata leader. */
     ImportRound(LinkParts parts, LinkSet link, Map<String, ImportTerms.Copy> copies, Mode mode) {
         this.parts = parts;
         this.link = link;
         this.copies = copies;
         this.mode = mode;
         this.term = parts.cluster().term();
-        // After the term is read: a follower knows the term of the next leader.
+        // Checked after reading the term, because a follower knows the next leader's term.
         if (mode != Mode.COMPARE && !parts.cluster().leads()) {
             throw new RequestException(ErrorCode.NOT_LEADER, "this broker is no longer the metadata leader");
         }
@@ -124,7 +124,7 @@ final class ImportRound {
         return !promoted.isEmpty();
     }
 
-    /** Whether the round has each partition that the link still copies. */
+    /** Whether the round covers every partition that the link still mirrors. */
     boolean hasAllPartitions() {
         return Copy.allOf(parts.cluster().image(), link.id(), Map.of()).stream()
                 .filter(copy -> copy.state().isCopying())
@@ -138,12 +138,12 @@ final class ImportRound {
         return parts.states().find(type).isPresent();
     }
 
-    /** The parts of a kind of state that the link has copied, so that the link notices when the source deletes one. */
+    /** The parts of a kind of state that the link has copied, so that it notices when the source deletes one. */
     Marks copiedParts(Class<?> type) {
         return new LinkMarks(parts.cluster(), link.id(), state(type).kind() + " parts");
     }
 
-    /** For a kind of positions. */
+    /** Applies to kinds of state that hold positions. */
     PlacedGroups placedGroups(Class<?> type) {
         return new PlacedGroups(
                 this, new LinkMarks(parts.cluster(), link.id(), state(type).kind() + " placed"));
@@ -156,17 +156,17 @@ final class ImportRound {
                 .contains(mark);
     }
 
-    /** What another gokafka exports; empty from other sources. */
+    /** What a gokafka source exports; empty for other sources. */
     <S> Optional<S> exported(Source source, Class<S> type, String part) throws InterruptedException {
         return SourceExports.read(source, state(type), part);
     }
 
-    /** Has a feature import a part. */
+    /** Imports a part through its feature. */
     <S> void importPart(Class<S> type, String part, S value) throws InterruptedException {
         var _ = importPart(type, part, value, UnaryOperator.identity());
     }
 
-    /** As above. The round gets each finding as {@code judge} makes it. Returns those findings. */
+    /** Like the above, but passes each finding through {@code judge} before recording it. Returns the recorded findings. */
     <S> List<Finding> importPart(Class<S> type, String part, S value, UnaryOperator<Finding> judge)
             throws InterruptedException {
         PortableState<S> state = state(type);
@@ -196,10 +196,10 @@ final class ImportRound {
     }
 
     /**
-     * Runs a step, and notes its failure.
+     * Runs a step, and records a finding if it fails.
      *
-     * @param what the step copies, such as "the offsets of group 'billing'"
-     * @return whether the step has succeeded
+     * @param what what the step copies, such as "the offsets of group 'billing'"
+     * @return whether the step succeeded
      */
     boolean attempt(String what, Step step) throws InterruptedException {
         boolean passes;

@@ -19,16 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leaders of the copies' partitions how far they are. Remembers the source's last known ends, which a new leader cannot learn from a
- * source that is gone.
- *
- * <p>Threading: safe for use by several threads.
+ * Polls the leaders of mirror partitions for their progress. Remembers the source's last known end offsets, which a new leader cannot learn
+ * if the source is gone. Thread-safe.
  */
 final class LeaderPoller {
     private static final System.Logger LOG = System.getLogger(LeaderPoller.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    /** A replaced leader may still answer. What it says is committed, but it may be old. */
+    /** A deposed leader may still respond. Its data is committed, but may be stale. */
     private static final Comparator<CopyStatus> FURTHER = Comparator.<CopyStatus, Boolean>comparing(
                     status -> status.state() == CopyStatus.State.PROMOTED)
             .thenComparingLong(CopyStatus::end);
@@ -40,7 +38,7 @@ final class LeaderPoller {
         this.cluster = cluster;
     }
 
-    /** The partitions whose leaders answer now. Waits for 2 s at most. */
+    /** The partitions whose leaders respond within 2 s. */
     Map<ClusterImage.PartitionKey, CopyStatus> ask() throws InterruptedException {
         Map<ClusterImage.PartitionKey, CopyStatus> reports = new ConcurrentHashMap<>();
         List<BrokerInfo> alive = cluster.kernel().directory().brokers().stream()
@@ -79,7 +77,7 @@ final class LeaderPoller {
                 cluster.image().copies().find(key.topic()).map(CopySet::state));
     }
 
-    /** A promotion that is not forced waits until the present leader has itself checked the source, so that promotion gets no remembered end. */
+    /** A planned promotion gets no remembered end offset, because it must wait until the current leader has checked the source itself. */
     static CopyStatus withKnownEnd(CopyStatus status, @Nullable Long known, Optional<CopyState> state) {
         return status.sourceEnd().isPresent() || known == null || state.equals(Optional.of(CopyState.CATCHING_UP))
                 ? status

@@ -9,21 +9,21 @@ import io.gokafka.broker.request.Kernel;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Work that blocks, and that only the metadata's leader does.
+ * Blocking work that only the metadata leader does.
  *
- * @param <R> the answer
+ * @param <R> the response type
  */
 @FunctionalInterface
 interface LeaderWork<R> {
     R run() throws InterruptedException;
 
-    /** Does the work if this broker leads the metadata; otherwise passes the request on. */
+    /** Does the work if this broker is the metadata leader, and otherwise forwards the request. */
     static <R extends Response> R apply(Kernel kernel, Request<R> request, RequestContext client, LeaderWork<R> work)
             throws InterruptedException {
         return kernel.leader().apply(request, () -> CompletableFuture.completedFuture(uninterrupted(work)), client);
     }
 
-    /** The same for work that changes the metadata. Returns when all healthy brokers act on the change. */
+    /** The same for work that changes the metadata. Returns once all healthy brokers have applied the change. */
     static <R extends Response> R change(Kernel kernel, Request<R> request, RequestContext client, LeaderWork<R> work)
             throws InterruptedException {
         return kernel.barrier().change(request, () -> CompletableFuture.completedFuture(uninterrupted(work)), client);

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Says what a link does not copy by design. Pure. */
+/** Describes what a link omits by design. Pure. */
 final class LeftOut {
-    /** The text of the findings that name users. */
+    /** The text of the findings that list users. */
     static final String PASSWORDS = "Passwords cannot be copied. Create these users on this cluster";
 
     private LeftOut() {}
 
-    /** The notes among some findings, what the link's flags leave out, and what no feature exports. */
+    /** The notes among the findings, plus what the link's flags exclude and what no feature exports. */
     static List<String> sentences(LinkScope scope, Collection<Finding> findings, PortableStates states) {
         List<String> all = new ArrayList<>(Findings.sentences(findings, finding -> !Findings.isLack(finding)));
         if (findings.stream().noneMatch(finding -> finding.text().equals(PASSWORDS))) {

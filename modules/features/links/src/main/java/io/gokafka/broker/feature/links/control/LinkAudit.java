@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** The requests about links, in words for the audit log. No text has a value of the source's settings. Pure. */
+/** Describes link requests for the audit log, without any values from the source's settings. Pure. */
 final class LinkAudit {
     private LinkAudit() {}
 

@@ -46,7 +46,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what a link would copy, and what stands in its way. Only reads the source. For one thread and one use. */
+/** Works out what a link would copy and what would block it. Only reads from the source. Not thread-safe; single use. */
 final class LinkCheck {
     private static final int MAX_REASONS = 3;
     private static final int PROBES_AT_ONCE = 16;
@@ -64,7 +64,7 @@ final class LinkCheck {
     private final Set<String> tiered = new TreeSet<>();
     private final Map<String, Map<String, String>> copiedSettings = new HashMap<>();
 
-    /** The topics by what the source has refused for them. */
+    /** The topics that the source rejected, by reason. */
     private final Map<String, Set<String>> refused = new TreeMap<>();
 
     LinkCheck(LinkParts parts, Source source, LinkScope scope) {
@@ -75,7 +75,7 @@ final class LinkCheck {
         this.image = kernel.metadata().image();
     }
 
-    /** Throws {@link SourceException} when the source does not answer, or refuses the login. */
+    /** Throws {@link SourceException} if the source does not respond or rejects the login. */
     CheckLink.Result run() throws InterruptedException {
         String clusterId = source.topics().clusterId();
         if (clusterId.equals(kernel.directory().publicClusterId())) {
@@ -122,13 +122,13 @@ final class LinkCheck {
                 move.unchecked());
     }
 
-    /** The source's refusal of something that the link's flags ask for stands in the way. */
+    /** It is an obstacle if the source rejects something that the link's flags ask for. */
     private static boolean isObstacle(Finding finding) {
         return finding.kind() == Finding.Kind.OBSTACLE
                 || (finding.kind() == Finding.Kind.MISSING && finding.text().startsWith(ImportRound.CANNOT_COPY));
     }
 
-    /** A dry run of a link that has copied all records. */
+    /** A dry run, as if the link had copied all records. */
     private ImportRound compareState(List<SourceTopics.Topic> topics, String clusterId) throws InterruptedException {
         Map<String, ImportTerms.Copy> copies = new TreeMap<>();
         topics.forEach(topic -> copies.put(
@@ -143,7 +143,7 @@ final class LinkCheck {
         try {
             var _ = SchemaCopier.copy(round, source);
         } catch (SourceException | RequestException e) {
-            // Without an answer nobody knows whether ids clash.
+            // Without a response, there is no telling whether IDs conflict.
             obstacles.add("Cannot compare schemas: " + LinkErrors.text(e) + ". Try again, or add --no-schemas.");
         }
         return round;
@@ -262,7 +262,10 @@ final class LinkCheck {
         return sizes;
     }
 
-    /** Reads the first batch of each partition. Only that shows whether the link's user may read the topic, and whether the format is too old. */
+    /**
+     * Reads the first batch of each partition, which is the only way to learn whether the link's user may read the topic and whether its
+     * format is too old.
+     */
     private void probe(Map<TopicPartition, SourceLogs.Bounds> bounds, String clusterId) {
         Deque<TopicPartition> waiting = new ArrayDeque<>(bounds.keySet().stream()
                 .sorted(Comparator.comparingInt(TopicPartition::partition).thenComparing(TopicPartition::topic))
@@ -279,7 +282,7 @@ final class LinkCheck {
                             new SourceReader.Position(log.topicId(), log.start(), SourceLogs.NO_EPOCH));
                 }
                 Map<TopicPartition, Fetched> answers = reader.fetch(Map.copyOf(open), 1, PROBE_WAIT);
-                // An answer has room for one batch. The other partitions of that answer are asked again.
+                // A response has room for one batch, so its other partitions are requested again.
                 boolean wasFull = answers.values().stream().anyMatch(fetched -> !isEmpty(fetched));
                 answers.forEach((partition, fetched) -> {
                     if (!(wasFull && isEmpty(fetched) && hasRecords(bounds.get(partition)))) {
@@ -315,7 +318,7 @@ final class LinkCheck {
         }
     }
 
-    /** A partition without a leader is no reason against a link. */
+    /** A leaderless partition is no reason to reject a link. */
     private <T> Optional<T> valueOf(String topic, Outcome<T> outcome) {
         try {
             return Optional.of(outcome.value());
@@ -330,7 +333,7 @@ final class LinkCheck {
         return Optional.empty();
     }
 
-    /** A refusal may name its topic, so only the first few reasons are kept. */
+    /** An error message may name its topic, so only the first few reasons are kept. */
     private void noteRefusal(String topic, SourceException.Refused refusal) {
         String why = LinkErrors.text(refusal);
         if (refusal.reason() != SourceException.Reason.MISSING
@@ -340,7 +343,7 @@ final class LinkCheck {
         }
     }
 
-    /** For what a link does not need, and what a source tells only its administrators. */
+    /** For optional information that a source gives only to its administrators. */
     private static <T> T unlessRefused(Supplier<T> question, T otherwise) {
         try {
             return question.get();

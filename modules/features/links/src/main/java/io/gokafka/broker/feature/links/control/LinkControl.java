@@ -41,9 +41,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Puts the requests about links and the job of the metadata's leader into a broker. */
+/** Installs the link request handlers and the metadata leader's job. */
 public final class LinkControl {
-    /** How often the source is looked at. */
+    /** How often the source is polled. */
     public static final ConfigKey<Duration> INTERVAL = ConfigKey.duration(
             "link-sync-interval",
             "5s",
@@ -55,7 +55,7 @@ public final class LinkControl {
 
     private LinkControl() {}
 
-    /** Adds the rights. Each request that makes a broker contact a source needs the right to alter the cluster. */
+    /** Adds the permission rules. Every request that makes a broker contact a source requires permission to alter the cluster. */
     public static void addRules(FeatureRules rules) {
         Right alter = Right.cluster(Operation.ALTER);
         rules.add(
@@ -80,7 +80,7 @@ public final class LinkControl {
         rules.add(DescribeCopies.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 
-    /** A link that copies ACLs or quotas needs the rights that changing them needs. Another source could bring other ACLs. */
+    /** A link that copies ACLs or quotas requires the permissions to change them. A different source could bring different ACLs. */
     private static <R extends Response> CompletableFuture<R> change(
             Caller who, Request<R> request, String line, Optional<LinkScope> scope, boolean changesSource) {
         if (scope.filter(LinkScope::copiesQuotas).isPresent()) {
@@ -91,7 +91,7 @@ public final class LinkControl {
                 : who.change(Right.cluster(Operation.ALTER), request, line);
     }
 
-    /** Makes the gates that let a link's records wait for their schemas, by the link's id. */
+    /** Creates the gate that holds a link's records until their schemas arrive, given the link's ID. */
     public static Function<UUID, RecordGate> gates(Kernel kernel) {
         return link -> new SchemaGate(kernel.caller(), link, System::nanoTime);
     }

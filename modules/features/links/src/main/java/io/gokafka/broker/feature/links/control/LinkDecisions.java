@@ -35,7 +35,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the requests about links come to, given the metadata. Pure. A refusal is a {@link RequestException}. */
+/** Decides the metadata changes for link requests. Pure. Rejections are {@link RequestException}s. */
 final class LinkDecisions {
     /** Each link has connections and buffers on every broker. */
     private static final int MAX_LINKS = 32;
@@ -58,7 +58,7 @@ final class LinkDecisions {
                                         : "existing links: " + LinkErrors.some(all))));
     }
 
-    /** What can be checked of a new link without its source. */
+    /** The checks on a new link that do not need its source. */
     static void checkNew(ClusterImage image, String name) {
         if (!NAME.matcher(name).matches()) {
             throw LinkErrors.invalid(
@@ -117,7 +117,7 @@ final class LinkDecisions {
                         List.of()));
     }
 
-    /** The {@code source} is that of the request, with its settings stored. */
+    /** {@code source} is the request's source, after its settings have been stored. */
     static List<ClusterRecord> alter(ClusterImage image, AlterLink request, Optional<LinkSource> source) {
         LinkSet old = known(image, request.name());
         source.ifPresent(next -> checkSameCluster(old, next.clusterId()));
@@ -147,7 +147,7 @@ final class LinkDecisions {
                 : List.of(new LinkSet(old.id(), old.name(), old.source(), old.scope(), isPaused, old.bytesPerSecond()));
     }
 
-    /** The {@code gaps} are those to accept: by the topic's id and the partition, the offset at which each gap ends. */
+    /** {@code gaps} holds the end offset of each gap to accept, by topic ID and partition. */
     static List<ClusterRecord> resume(ClusterImage image, ResumeLink request, Map<UUID, Map<Integer, Long>> gaps) {
         List<ClusterRecord> changes = new ArrayList<>(pause(image, request.name(), false));
         for (CopySet copy : matching(image, request.name(), request.topics())) {
@@ -168,7 +168,7 @@ final class LinkDecisions {
         return changes;
     }
 
-    /** The {@code id} is that of the promotion, if the request begins one. */
+    /** {@code id} identifies the promotion, if the request starts one. */
     static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request, UUID id) {
         List<CopySet> copies = promoted(image, request);
         if (request.mode() != PromoteTopics.Mode.CANCEL) {
@@ -192,7 +192,7 @@ final class LinkDecisions {
         return changes;
     }
 
-    /** The topics that a request means. A promotion is cancelled as a whole. */
+    /** The topics that a request refers to. A promotion is always canceled as a whole. */
     static List<CopySet> promoted(ClusterImage image, PromoteTopics request) {
         if (request.topics().isEmpty()) {
             throw LinkErrors.invalid("specify the topics to promote, or * for all");
@@ -208,7 +208,7 @@ final class LinkDecisions {
                 .toList();
     }
 
-    /** Refuses a promotion that would have to leave a matching topic behind. */
+    /** Rejects a promotion that would have to leave a matching topic behind. */
     static void checkPromotable(ClusterImage image, PromoteTopics request, TopicFollower.Followed topics) {
         Wildcards named = new Wildcards(request.topics());
         Map<String, CopyState> states = matching(image, request.link(), List.of()).stream()
@@ -232,7 +232,10 @@ final class LinkDecisions {
         };
     }
 
-    /** A link's existing topics that match; all of them without a pattern. Each pattern must match, so that a typing error is noticed. */
+    /**
+     * A link's existing topics that match, or all of them if there are no patterns. Every pattern must match something, so that typos are
+     * caught.
+     */
     static List<CopySet> matching(ClusterImage image, String link, List<String> patterns) {
         NamePatterns.checkTopics(patterns);
         List<CopySet> all = image.copies().ownedBy(known(image, link).id()).stream()
@@ -273,15 +276,15 @@ final class LinkDecisions {
     }
 
     /**
-     * One step of a promotion. It is dropped when an operator has changed the topic since the step was judged.
+     * One step of a promotion. It is dropped if an operator has changed the topic since the step was decided.
      *
-     * @param seen the topic as it was judged
-     * @param partitions how many partitions were judged
+     * @param seen the topic when the step was decided
+     * @param partitions the partition count at that time
      * @param outcome replaces the topic's outcome
      */
     record Step(CopySet seen, int partitions, CopyState next, String outcome) {}
 
-    /** The steps of one promotion out of {@link CopyState#CATCHING_UP} come in one list, and are taken all or none. */
+    /** The steps that take one promotion out of {@link CopyState#CATCHING_UP} come in a single list, and are applied atomically. */
     static List<ClusterRecord> advance(ClusterImage image, List<Step> steps) {
         List<Step> valid = steps.stream()
                 .filter(step -> image.copies().find(step.seen().topic()).equals(Optional.of(step.seen())))
@@ -297,7 +300,7 @@ final class LinkDecisions {
                 .toList();
     }
 
-    /** Gives a copy the settings of its source. Settings that links do not follow stay. */
+    /** Applies the source's settings to a mirror topic, leaving alone those that links do not follow. */
     static List<ClusterRecord> configure(
             ClusterImage image, UUID id, CopiedSettings source, TopicConfig.Retention usual, long now) {
         Optional<ClusterImage.Topic> topic = image.topic(id);

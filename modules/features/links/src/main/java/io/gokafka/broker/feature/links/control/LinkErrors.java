@@ -7,7 +7,7 @@ import io.gokafka.broker.text.Printable;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** The errors of the requests about links, and the words that they share. */
+/** Errors and message helpers for link requests. */
 final class LinkErrors {
     private static final int MAX_NAMES = 3;
 
@@ -21,12 +21,12 @@ final class LinkErrors {
         return new RequestException(ErrorCode.SOURCE_FAILED, text(failure));
     }
 
-    /** A failure's message. The source has chosen parts of it. */
+    /** A failure's message, parts of which come from the source. */
     static String text(RuntimeException failure) {
         return Printable.message(String.valueOf(failure.getMessage()));
     }
 
-    /** Such as "a, b, c and 7 more". */
+    /** For example, "a, b, c and 7 more". */
     static String some(Collection<?> names) {
         return some(names, MAX_NAMES);
     }
@@ -39,7 +39,7 @@ final class LinkErrors {
         return names.size() > most ? first + " and " + (names.size() - most) + " more" : first;
     }
 
-    /** Such as "1 topic" and "2 topics". */
+    /** For example, "1 topic" or "2 topics". */
     static String plural(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }

@@ -36,7 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Answers the requests about existing links, through the leader of the metadata. Safe for use by several threads. */
+/** Handles requests about existing links, through the metadata leader. Thread-safe. */
 record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(700);
 
@@ -85,7 +85,7 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
         return new PromoteTopics.Result(topics);
     }
 
-    /** The comparison may take longer than a change of the metadata, so this broker passes the request on by itself. */
+    /** The comparison can take longer than a metadata change, so this broker forwards the request itself. */
     private VerifyLink.Result verify(VerifyLink request, RequestContext client) throws InterruptedException {
         NamePatterns.checkTopics(request.topics());
         Optional<BrokerId> other = cluster.kernel()

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What one link has copied of one kind of state, in the metadata. For the metadata's leader. */
+/** Records in the metadata what one link has copied of one kind of state. Used on the metadata leader. */
 record LinkMarks(ClusterCaller cluster, UUID link, String kind) implements Marks {
-    /** Twice the number of ACLs that a cluster may have. */
+    /** Twice the maximum number of ACLs in a cluster. */
     private static final int MAX_MARKS = 200_000;
 
     private static final int CHARACTERS_AT_ONCE = 100_000;

@@ -7,14 +7,14 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * What the metadata's leader has found out about a link. Immutable.
+ * What the metadata leader has learned about a link. Immutable.
  *
- * @param source why the source's topics cannot be read; empty when they can
- * @param offsetsAgeSeconds since the offsets of all groups were last copied
- * @param topics what following the source's topics has come to
- * @param findings of the last copy of groups, queues, schemas, ACLs and quotas
- * @param waits by the topic's id, what a promotion waits for
- * @param lacks by the topic's id, what a promoted topic lacks of the source
+ * @param source why the source's topics cannot be read, or empty
+ * @param offsetsAgeSeconds the time since all group offsets were last copied
+ * @param topics the result of following the source's topics
+ * @param findings from the last copy of groups, queues, schemas, ACLs and quotas
+ * @param waits what each promotion is waiting for, by topic ID
+ * @param lacks what each promoted topic is missing from the source, by topic ID
  */
 record LinkNotes(
         String source,

@@ -10,11 +10,11 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What all links of a broker share.
+ * The services that all links on a broker share.
  *
- * @param rounds counts the readings of sources
- * @param nanos as {@link System#nanoTime}
- * @param interval between two looks at a source's topics and state
+ * @param rounds counts the reads of sources
+ * @param nanos like {@link System#nanoTime}
+ * @param interval the time between polls of a source's topics and state
  */
 record LinkParts(
         ClusterCaller cluster,

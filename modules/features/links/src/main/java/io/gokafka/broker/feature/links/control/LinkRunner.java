@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for one link what the metadata's leader has to do. Each link has a thread of its own, so a silent source delays no other link.
+ * Does the metadata leader's work for one link. Each link has its own thread, so an unresponsive source delays no other link.
  *
- * <p>Threading: the worker and {@link #verify} take turns; the other methods are for any thread.
+ * <p>Threading: the worker and {@link #verify} take turns; the other methods are thread-safe.
  */
 final class LinkRunner implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LinkRunner.class.getName());
@@ -128,7 +128,7 @@ final class LinkRunner implements AutoCloseable {
                 lacks);
     }
 
-    /** Has the source's topics followed now, and waits for that for a limited time. */
+    /** Requests an immediate sync of the source's topics, and waits a limited time for it. */
     void followTopics(Duration atMost) throws InterruptedException {
         long look = looksWanted.incrementAndGet();
         long deadline = parts.nanos().getAsLong() + atMost.toNanos();
@@ -162,7 +162,7 @@ final class LinkRunner implements AutoCloseable {
         try {
             isPromoting = promote(link.get());
             long sinceFollowed = parts.nanos().getAsLong() - followedAt;
-            // Clients wait for a promotion, so following gives way to it, but not for ever.
+            // Clients are waiting for a promotion, so it takes priority over following, but not indefinitely.
             boolean isDue = !link.get().equals(followedAs)
                     || looksDone < looksWanted.get()
                     || sinceFollowed >= (isPromoting ? parts.interval().multipliedBy(3) : pause.next()).toNanos();
@@ -240,7 +240,7 @@ final class LinkRunner implements AutoCloseable {
         logChange(link);
     }
 
-    /** For a round that has failed at the source's topics. That failure is the one to report. */
+    /** For a round that failed to read the source's topics. That failure is the one to report. */
     private void followAcls(LinkSet link, Source open) throws InterruptedException {
         List<CopySet> all = cluster.image().copies().ownedBy(id);
         List<CopySet> copying =

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Compares everything but the records with a link's source; see {@link VerifyLink}. For one thread and one use. */
+/** Compares everything except records with a link's source; see {@link VerifyLink}. Not thread-safe; single use. */
 final class LinkVerifier {
     private static final Duration RETRY_TIME = Duration.ofSeconds(5);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
@@ -83,7 +83,7 @@ final class LinkVerifier {
         return followed.gone();
     }
 
-    /** A paused link changes nothing. The ends show a topic that the source has deleted. */
+    /** For a paused link, which must change nothing. The end offsets reveal topics that the source has deleted. */
     private Set<String> compareTopics() {
         ClusterImage image = parts.cluster().image();
         Map<String, CopySet> known = new HashMap<>();
@@ -127,7 +127,7 @@ final class LinkVerifier {
                         "Topic " + copy.name() + " has been promoted",
                         lack.text().replaceFirst("\\.$", ""));
             }
-            // A topic that the source has deleted since has nothing more.
+            // A topic that the source has since deleted has no further records.
             boolean isUnknown = !copy.isComplete()
                     || copy.allPartitions()
                             .map(bounds::get)
@@ -161,7 +161,7 @@ final class LinkVerifier {
                 LinkErrors.plural(round.tally(SourceAccess.Quotas.class).entries(), "quota"));
     }
 
-    /** Repeats a round that has failed for a passing reason, as while a new cluster elects its coordinators. */
+    /** Retries a round that failed for a transient reason, such as a new cluster electing its coordinators. */
     private ImportRound settledRound(List<Copy> copies, StateCopier state, ImportRound.Mode mode)
             throws InterruptedException {
         long start = parts.nanos().getAsLong();

@@ -64,7 +64,7 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
         if (stopped > 0) {
             all.add(name + "has stopped copying " + LinkErrors.plural(stopped, "partition") + see);
         }
-        // The source of a finished move may be switched off.
+        // The source may be shut down once a migration has finished.
         if (link.isPaused() || (isFinished && !notes.source().isEmpty())) {
             return all;
         }
@@ -114,7 +114,7 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
                 copy.name(), state, copy.partitionCount(), note.why(), copy.partitions(), note.needsOperator());
     }
 
-    /** A silent source can hold the first step for some timeouts. */
+    /** An unresponsive source can delay the first step by several timeouts. */
     private static String beforeFirstStep(Copy copy) {
         return copy.state() == CopyState.SEALING ? "" : "waits for the source to respond";
     }
@@ -131,7 +131,7 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
         return (int) copies.stream().map(Copy::state).filter(wanted).count();
     }
 
-    /** The partitions that should copy, and have no leader or no answer from the source. */
+    /** The partitions that should be mirroring, but have no leader or no response from the source. */
     static int failing(List<Copy> copies) {
         int silent = copies.stream()
                 .filter(copy -> copy.state().isCopying())

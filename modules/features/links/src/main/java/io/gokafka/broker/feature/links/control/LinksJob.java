@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Runs a {@link LinkRunner} for each link while this broker leads the metadata, measures the links' pace, and describes the links.
+ * Runs a {@link LinkRunner} for each link on the metadata leader, measures the links' throughput, and describes them.
  *
- * <p>Threading: one worker calls {@link #run}; {@link #describe} is for any thread.
+ * <p>Threading: one worker calls {@link #run}; {@link #describe} is thread-safe.
  */
 final class LinksJob {
     private static final Duration SAMPLE = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ final class LinksJob {
         this.cluster = parts.cluster();
     }
 
-    /** Returns when there is nothing to do, and closes what it has started. An interrupt ends it too. */
+    /** Returns when there is nothing to do or on an interrupt, and closes whatever it started. */
     void run() throws InterruptedException {
         if (!cluster.leads()) {
             return;
@@ -58,7 +58,7 @@ final class LinksJob {
         }
     }
 
-    /** A change of the metadata's voters begins a new term with the same leader. So only another leader ends the runners. */
+    /** A change of metadata voters starts a new term with the same leader, so the runners stop only when another broker leads. */
     private boolean isFollower() {
         return cluster.kernel()
                 .metadata()
@@ -99,7 +99,10 @@ final class LinksJob {
                 .add(Copy.allOf(cluster.image(), id, reports), parts.nanos().getAsLong()));
     }
 
-    /** For the metadata's leader. One link is described as its leaders answer now, and all links as of the last second. */
+    /**
+     * Call on the metadata leader. A single link is described from a fresh poll of its leaders, and a list of all links as of the last
+     * second.
+     */
     DescribeLinks.Result describe(DescribeLinks request) throws InterruptedException {
         if (request.name().isEmpty()) {
             ClusterImage image = cluster.image();
@@ -115,7 +118,7 @@ final class LinksJob {
                         .describe(true)));
     }
 
-    /** The runner of a link, while this broker leads the metadata. */
+    /** A link's runner, if this broker is the metadata leader. */
     Optional<LinkRunner> runner(UUID link) {
         return Optional.ofNullable(running.get(link)).map(Running::runner);
     }

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Answers the requests about the partitions that this broker leads. Safe for use by several threads. */
+/** Handles requests about the mirror partitions that this broker leads. Thread-safe. */
 record LocalCopies(Kernel kernel, PartitionCopies copies) {
-    /** A source tells the end of an idle partition several times a second. */
+    /** A healthy source reports an idle partition's end offset several times a second. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     DescribeCopies.Result describe() {

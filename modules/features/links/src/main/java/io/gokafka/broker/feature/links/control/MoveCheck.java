@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Reads the source's brokers, and finds what can stop an application after its move to this cluster. For one thread and one use; blocks. */
+/**
+ * Inspects the source's brokers for anything that could break an application after it migrates to this cluster. Not thread-safe; single
+ * use; blocks.
+ */
 final class MoveCheck {
     private static final int MAX_NAMES = 20;
     private static final int MAX_SENTENCES = 50;
@@ -35,9 +38,9 @@ final class MoveCheck {
             "The source brokers' listeners, super users and allow.everyone.if.no.acl.found";
 
     /**
-     * The outcome, in sentences.
+     * The result, as sentences.
      *
-     * @param lockouts what a promotion waits for. The differences say the same
+     * @param lockouts what a promotion waits for, which the differences also describe
      */
     record Report(List<String> differences, List<String> unchecked, List<Finding> lockouts) {}
 
@@ -56,7 +59,7 @@ final class MoveCheck {
         this.authorizer = cluster.kernel().security().authorizer();
     }
 
-    /** Compares everything. What the source does not tell is named as unchecked. */
+    /** Compares everything. Whatever the source does not report is listed as unchecked. */
     Report run(List<String> topics) throws InterruptedException {
         List<SourceBroker> brokers = readBrokers();
         List<Finding> lockouts = List.of();
@@ -78,7 +81,7 @@ final class MoveCheck {
         return new Report(bounded(differences), bounded(unchecked), lockouts);
     }
 
-    /** Only what a promotion waits for: locked topics, or the answers that would show such topics. */
+    /** Checks only what a promotion waits for: locked topics, or the responses that would reveal them. */
     List<Finding> beforePromotion(List<String> topics) {
         if (authorizer.mode() != SecurityMode.REQUIRED) {
             return List.of();
@@ -113,7 +116,7 @@ final class MoveCheck {
                 here);
     }
 
-    /** Until security is required, a client without a login needs no ACL. */
+    /** Until security is required, an unauthenticated client needs no ACL. */
     private List<Finding> lockouts(ClosedResources resources, List<String> topics) {
         String text = resources.openBecause().orElse("")
                 + " In this cluster, only super users can access a topic that has no ACL." + remedy()
@@ -199,7 +202,7 @@ final class MoveCheck {
         }
     }
 
-    /** The source has chosen parts of the sentences, and their number. */
+    /** The source controls parts of the sentences, and how many there are. */
     private static List<String> bounded(Set<String> sentences) {
         List<String> shown = new ArrayList<>(
                 sentences.stream().limit(MAX_SENTENCES).map(Printable::message).toList());

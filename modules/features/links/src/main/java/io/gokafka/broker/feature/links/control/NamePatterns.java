@@ -8,27 +8,27 @@ import io.gokafka.broker.text.Wildcards;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A link's patterns of topics or groups. */
+/** A link's topic and group name patterns. */
 final class NamePatterns {
     private static final int MAX_PATTERNS = 1_000;
     private static final int MAX_LENGTH = 255;
 
     private NamePatterns() {}
 
-    /** The topics of a source that a link copies. */
+    /** The source topics that a link mirrors. */
     static Predicate<SourceTopics.Topic> topicsOf(LinkScope scope) {
         Predicate<String> named = namesOf(scope);
         return topic -> !topic.internal() && named.test(topic.name());
     }
 
-    /** The names of the topics that a link copies. */
+    /** The names of the topics that a link mirrors. */
     static Predicate<String> namesOf(LinkScope scope) {
         return new Wildcards(scope.topics())
                 .and(new Wildcards(scope.excludedTopics()).negate())
                 .and(name -> !TopicNames.isInternal(name));
     }
 
-    /** Refuses patterns of topics that can match no topic. A regular expression is the usual mistake. */
+    /** Rejects patterns that cannot match any topic. The usual mistake is a regular expression. */
     static void checkTopics(List<String> patterns) {
         check(patterns);
         for (String pattern : patterns) {
@@ -39,7 +39,7 @@ final class NamePatterns {
         }
     }
 
-    /** Refuses too many patterns, and patterns that are empty or too long. */
+    /** Rejects too many patterns, and patterns that are empty or too long. */
     static void check(List<String> patterns) {
         if (patterns.size() > MAX_PATTERNS) {
             throw LinkErrors.invalid("at most " + MAX_PATTERNS + " patterns are allowed, not " + patterns.size()

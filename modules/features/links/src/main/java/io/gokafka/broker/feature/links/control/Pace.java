@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** How fast one link copies, from the polls of the last ten seconds. One thread calls {@link #add}; any thread calls {@link #stats}. */
+/** Measures one link's throughput over the last ten seconds of polls. One thread calls {@link #add}; {@link #stats} is thread-safe. */
 final class Pace {
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An election, here or at the source, is over sooner. */
+    /** Longer than an election takes, here or at the source. */
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /**
-     * The pace.
+     * The current rates.
      *
-     * @param gainPerSecond by how many offsets the lag shrinks
+     * @param gainPerSecond how fast the lag is shrinking, in offsets
      * @param keepsFailing whether partitions have been failing for longer than an election takes
      */
     record Stats(long bytesPerSecond, double gainPerSecond, boolean keepsFailing) {
         static final Stats NONE = new Stats(0, 0, false);
     }
 
-    /** The sums since the first poll. */
+    /** Cumulative totals since the first poll. */
     private record Sample(long nanos, long bytes, long gain) {}
 
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -34,7 +34,7 @@ final class Pace {
     private long healthyAt;
     private volatile Stats stats = Stats.NONE;
 
-    /** With a time as of {@link System#nanoTime}. */
+    /** {@code nanos} is a {@link System#nanoTime} value. */
     Pace(long nanos) {
         healthyAt = nanos;
         samples.add(new Sample(nanos, 0, 0));
@@ -51,7 +51,7 @@ final class Pace {
             CopyStatus old = before.get(key);
             if (old != null) {
                 bytes += Math.max(0, status.copiedBytes() - old.copiedBytes()); // a new leader counts from 0
-                // A copy's first step is a jump to the source's first offset.
+                // A mirror's first step is a jump to the source's start offset.
                 if (old.end() > 0 && old.lag().isPresent() && status.lag().isPresent()) {
                     gain += old.lag().getAsLong() - status.lag().getAsLong();
                 }

@@ -15,19 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Remembers in which copies a group has had the source's position. Such a group may move here early, and go on by itself. A group that began
- * here without that position may have begun at the copy's end, and has then skipped the source's backlog.
- *
- * <p>Threading: safe for use by several threads.
+ * Remembers the mirror topics in which a group has had the source's position. Such a group may migrate early and continue on its own. A
+ * group that started here without that position may have started at the end of the mirror topic, skipping the source's backlog.
+ * Thread-safe.
  */
 record PlacedGroups(ImportRound round, Marks marks) {
-    /** The mark of a link that has remembered this from its creation on. Other links cannot tell the two kinds of groups apart. */
+    /** Marks a link that has tracked this since its creation. Other links cannot tell the two kinds of group apart. */
     static final String FROM_START = "places groups";
 
     private static final String UNPLACED =
             "Groups whose offsets were never copied may skip records. Reset their offsets before starting them";
 
-    /** Turns a finding about a group's own position into a note, or into something missing. */
+    /** Turns a finding about a group's own position into either a note or something missing. */
     Finding judge(String group, Finding finding) {
         if (finding.kind() != Finding.Kind.OWN_POSITION) {
             return finding;
@@ -43,7 +42,7 @@ record PlacedGroups(ImportRound round, Marks marks) {
                         finding.item());
     }
 
-    /** The marks for the topics in which an import has left all of these partitions at the source's position. */
+    /** The marks for the topics in which an import left all of these partitions at the source's position. */
     List<String> marksAfter(String group, Set<TopicPartition> partitions, List<Finding> findings) {
         Set<String> topics = new HashSet<>();
         Set<String> unplaced = findings.stream().map(Finding::topic).collect(Collectors.toSet());
@@ -55,14 +54,14 @@ record PlacedGroups(ImportRound round, Marks marks) {
         return topics.stream().map(topic -> mark(group, topic)).toList();
     }
 
-    /** For each of these topics in which a group has never had the source's position, a finding. */
+    /** A finding for each of these topics in which the group has never had the source's position. */
     Stream<Finding> unplaced(String group, Stream<String> topics) {
         return topics.distinct()
                 .filter(topic -> isUnplaced(group, topic))
                 .map(topic -> new Finding(Finding.Kind.FAILED, topic, UNPLACED, group));
     }
 
-    /** For a group whose topics are unknown: a finding, unless the group has had the source's position in a topic. */
+    /** For a group whose topics are unknown: a finding, unless it has had the source's position in some topic. */
     Optional<Finding> unplaced(String group) {
         return round.copies().keySet().stream().allMatch(topic -> isUnplaced(group, topic))
                 ? Optional.of(Finding.of(Finding.Kind.FAILED, UNPLACED, group))
@@ -73,7 +72,7 @@ record PlacedGroups(ImportRound round, Marks marks) {
         return round.hasLinkMark(FROM_START) && !marks.all().contains(mark(group, topic));
     }
 
-    /** The marks that some groups may have. */
+    /** All marks that these groups could have. */
     List<String> marksOf(Collection<String> groups) {
         return groups.stream()
                 .flatMap(group -> round.copies().keySet().stream().map(topic -> mark(group, topic)))

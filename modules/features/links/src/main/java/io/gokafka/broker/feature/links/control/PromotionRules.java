@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** When a copy may be promoted, and what a promotion has lost. Pure. */
+/** Decides when a mirror topic may be promoted, and what a promotion lost. Pure. */
 final class PromotionRules {
     private static final String LOST = "Lost: ";
     private static final String FORCE = ", or force the promotion";
@@ -29,12 +29,12 @@ final class PromotionRules {
         }
     }
 
-    /** What the source has beyond the ends at which a topic was promoted. */
+    /** What the source has beyond the offsets at which a topic was promoted. */
     record Lack(long offsets, String text) {}
 
     private PromotionRules() {}
 
-    /** What a promotion has to wait for here, whatever the source has. */
+    /** What a promotion must wait for on this cluster, regardless of the source. */
     static Optional<Wait> obstacleHere(Copy copy) {
         for (CopyStatus status : copy.partitions()) {
             if (status.state() == CopyStatus.State.STOPPED) {
@@ -51,9 +51,9 @@ final class PromotionRules {
     }
 
     /**
-     * What a promotion has to wait for; empty when the copy has all of the source's records and no open transaction.
+     * What a promotion must wait for; empty if the mirror topic has all of the source's records and no open transaction.
      *
-     * @param source the bounds of the copy's partitions, read after the copy's ends
+     * @param source the source's bounds, read after the mirror topic's end offsets
      */
     static Optional<Wait> obstacle(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
         Optional<Wait> here = obstacleHere(copy);
@@ -109,7 +109,7 @@ final class PromotionRules {
                 "waits for the source: " + LinkErrors.text(failure), failure instanceof SourceException.Refused);
     }
 
-    /** What a promotion has to wait for, after the last copy of groups, queues, schemas, ACLs and quotas. */
+    /** What a promotion must wait for after the final copy of groups, queues, schemas, ACLs and quotas. */
     static Optional<Wait> obstacle(List<Finding> findings) {
         boolean needsOperator = findings.stream().anyMatch(Findings::needsOperator);
         return Findings.sentences(findings, needsOperator ? Findings::needsOperator : Findings::isLack, 1).stream()
@@ -117,7 +117,7 @@ final class PromotionRules {
                 .map(why -> new Wait("waits until this is resolved: " + why, needsOperator));
     }
 
-    /** What a topic's outcome says of those findings. The metadata stores these sentences for each topic, so they are few. */
+    /** The findings to include in a topic's outcome. They are few, because the metadata stores them for every topic. */
     static List<String> notes(Copy copy, List<Finding> findings) {
         return Stream.concat(
                         Findings.sentences(findings, finding -> finding.topic().equals(copy.name()), 5).stream(),
@@ -133,10 +133,10 @@ final class PromotionRules {
     }
 
     /**
-     * What a copy lacks, once all its partitions are promoted.
+     * What a mirror topic is missing once all its partitions are promoted.
      *
-     * @param source the bounds that the source has given since; a partition may be missing
-     * @param isForced whether the source's ends are unknown unless the source has answered now
+     * @param source the bounds that the source has reported since, possibly not for every partition
+     * @param isForced whether the source's end offsets are unknown unless it has just responded
      */
     static List<String> losses(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source, boolean isForced) {
         long lost = 0;
@@ -175,7 +175,7 @@ final class PromotionRules {
         return notes;
     }
 
-    /** By the topic's id, what promoted topics lack of what the source has now. A partition without an answer counts as whole. */
+    /** The source's current records that promoted topics are missing, by topic ID. A partition without a response counts as complete. */
     static Map<UUID, Lack> lacks(
             ClusterImage image, List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
         Map<UUID, Lack> lacks = new HashMap<>();
@@ -211,7 +211,7 @@ final class PromotionRules {
         return lacks;
     }
 
-    /** A partition that was added after the promotion, or whose topic the source has created anew, is lacking as a whole. */
+    /** A partition is missing entirely if it was added after the promotion, or if the source has re-created its topic. */
     private static long firstLacking(Copy copy, int partition, SourceLogs.Bounds source) {
         if (partition >= copy.partitionCount() || !copy.isOf(source.topicId())) {
             return source.start();
@@ -223,7 +223,7 @@ final class PromotionRules {
                 .orElse(source.end());
     }
 
-    /** Whether a topic's outcome names records that are lost. */
+    /** Whether a topic's outcome mentions lost records. */
     static boolean namesLoss(String outcome) {
         return outcome.contains(LOST);
     }

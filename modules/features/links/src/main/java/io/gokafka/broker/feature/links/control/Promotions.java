@@ -28,32 +28,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Drives the promotions of one link. Each step is a record of the metadata and can be made again, so a new leader of the metadata goes on
- * where the last one has stopped. The topics of one command leave their source in one batch of records, or not at all.
+ * Drives the promotions of one link. Each step is an idempotent metadata record, so a new metadata leader continues where the last one
+ * stopped. The topics of one command are detached from their source atomically.
  *
- * <p>Threading: for the link's thread; {@link #waits} is for any thread.
+ * <p>Threading: used by the link's thread; {@link #waits} is thread-safe.
  */
 final class Promotions {
     private static final System.Logger LOG = System.getLogger(Promotions.class.getName());
 
-    /** Equal ends prove little while producers run. So the ends must also stand still for this time. */
+    /** Equal end offsets prove little while producers are running, so they must also stay unchanged for this long. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The mark of a link whose last copies were promoted by force. A source that returns then has outdated ACLs and quotas. */
+    /** Marks a link whose last topics were promoted by force. If the source comes back, its ACLs and quotas are stale. */
     static final String FAILED_OVER = "failed over";
 
-    /** Begins the outcome of a forced promotion. */
+    /** The prefix of a forced promotion's outcome. */
     private static final String FORCED = "The promotion was forced.";
 
     private record Quiet(List<Long> ends, long sinceNanos) {}
 
     /** Copies groups, queues, schemas, ACLs and quotas for the last time. */
     interface LastCopy {
-        /** Returns what stays different. */
+        /** Returns the remaining differences. */
         List<Finding> copy(LinkSet link, Source open, List<Copy> copies, ImportRound.Mode mode)
                 throws InterruptedException;
 
-        /** The findings of the last regular copy. */
+        /** The findings of the last periodic sync. */
         List<Finding> known();
 
         /** The listed groups whose positions have never been copied. */
@@ -74,12 +74,12 @@ final class Promotions {
         this.state = state;
     }
 
-    /** By the topic's id, what its promotion waits for. */
+    /** What each promotion is waiting for, by topic ID. */
     Map<UUID, Wait> waits() {
         return Map.copyOf(waits);
     }
 
-    /** Makes the steps that are possible now. True when a promotion is about to end, so that the next pass should come soon. */
+    /** Takes the steps that are possible now. Returns true if a promotion is about to finish, so that the next pass should follow soon. */
     boolean pass(LinkSet link, List<Copy> copies) throws InterruptedException {
         List<Copy> catchingUp = inState(copies, CopyState.CATCHING_UP);
         quiet.keySet().retainAll(catchingUp.stream().map(Copy::id).collect(Collectors.toSet()));
@@ -124,7 +124,7 @@ final class Promotions {
         }
     }
 
-    /** A step for each topic of one promotion, or none. */
+    /** Either one step for every topic in a promotion, or none. */
     private List<LinkDecisions.Step> catchUp(LinkSet link, List<Copy> copies) throws InterruptedException {
         if (link.isPaused()) {
             return hold(copies, new Wait("waits for the link to be resumed", true));
@@ -144,9 +144,9 @@ final class Promotions {
         }
     }
 
-    /** The state is read after the last record, and the ends are compared once more after the state. */
+    /** The state is read after the last record, and the end offsets are then compared again. */
     private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<Copy> copies) throws InterruptedException {
-        // New partitions of the source drop the steps, because the topic grows here first.
+        // New source partitions invalidate the steps, because the topic must grow here first.
         Set<String> names = copies.stream().map(Copy::name).collect(Collectors.toSet());
         Map<String, String> problems = new TopicFollower(cluster, parts.clock())
                 .follow(link, open, names::contains)
@@ -176,7 +176,7 @@ final class Promotions {
                 .toList();
     }
 
-    /** Whether all copies have all of the source's records now. */
+    /** Whether every mirror topic has all of the source's records. */
     private boolean areLevel(Source open, List<Copy> copies) {
         Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(open, copies);
         Map<Copy, Wait> behind = new LinkedHashMap<>();
@@ -225,7 +225,7 @@ final class Promotions {
         return steps;
     }
 
-    /** A forced promotion makes one attempt, and none at a source that is known to be gone. */
+    /** A forced promotion tries once, or not at all if the source is known to be down. */
     private Function<Copy, List<String>> lastState(LinkSet link, List<Copy> copies) throws InterruptedException {
         if (!isWorthAsking(link)) {
             return stale(link, link.isPaused() ? "the link was paused" : "the source did not respond");
@@ -241,7 +241,7 @@ final class Promotions {
         }
     }
 
-    /** Says what was missing before the source went away, too. */
+    /** Also reports what was missing before the source went down. */
     private Function<Copy, List<String>> stale(LinkSet link, String why) {
         List<Finding> missing =
                 state.known().stream().filter(Findings::needsOperator).toList();
@@ -272,7 +272,7 @@ final class Promotions {
                 .toList();
     }
 
-    /** Shows the records that a producer has written to the source in spite of the promotion. */
+    /** Reveals records that a producer wrote to the source despite the promotion. */
     private Map<TopicPartition, Outcome<SourceLogs.Bounds>> lastBounds(LinkSet link, List<Copy> copies)
             throws InterruptedException {
         try {

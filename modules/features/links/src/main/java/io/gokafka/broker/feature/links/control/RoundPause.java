@@ -3,8 +3,8 @@ package io.gokafka.broker.feature.links.control;
 import java.time.Duration;
 
 /**
- * The time between two regular rounds of a link. The first round of a new copy finds no leaders, and copies no offsets, while the records come at
- * once. So a round that lacks offsets is repeated soon, and less often while the lack lasts. For one thread at a time.
+ * The pause between a link's periodic rounds. The first round for a new mirror topic finds no leaders and copies no offsets, while records
+ * arrive immediately. So a round with missing offsets is retried soon, backing off for as long as they are missing. Not thread-safe.
  */
 final class RoundPause {
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
@@ -23,7 +23,7 @@ final class RoundPause {
         return next;
     }
 
-    /** New partitions begin with the shortest pause, also during an older lack. */
+    /** New partitions reset the backoff, even if other offsets have been missing for longer. */
     void notePartitions(int count) {
         if (count > partitions) {
             afterLack = MIN_PAUSE;

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The rules for the copies of schedule topics. Pure. A refusal is a {@link RequestException}. */
+/** The rules for mirroring schedule topics. Pure. Rejections are {@link RequestException}s. */
 final class ScheduleCopies {
     private ScheduleCopies() {}
 
-    /** For a secured cluster: the source's users must not choose a topic of this cluster as a target. */
+    /** On a secured cluster, the source's users must not be able to pick one of this cluster's topics as a target. */
     static void checkTarget(ClusterImage image, LinkSet link, Map<String, String> configs) {
         ScheduledRecords.targetOf(configs).ifPresent(target -> {
             boolean isOfLink = image.topic(target)
@@ -34,7 +34,7 @@ final class ScheduleCopies {
         });
     }
 
-    /** A delivery changes both topics. A topic that the link copied for longer would have lost or repeated records. */
+    /** A delivery changes both topics, so mirroring one for longer than the other would lose or repeat records. */
     static void checkPromotedTogether(ClusterImage image, UUID link, List<CopySet> promoted) {
         Set<String> named = promoted.stream().map(CopySet::name).collect(Collectors.toSet());
         Set<String> copying = image.copies().ownedBy(link).stream()
@@ -52,7 +52,7 @@ final class ScheduleCopies {
         }
     }
 
-    /** What a planned promotion waits for. The source could deliver between the last records that the link copies of the two topics. */
+    /** What a planned promotion waits for. The source could otherwise deliver a record between the link's last reads of the two topics. */
     static Optional<PromotionRules.Wait> obstacle(ClusterImage image, String topic) {
         return scheduleTopic(image, topic)
                 .filter(found -> !ScheduledRecords.isPaused(found.configs()))
@@ -69,7 +69,7 @@ final class ScheduleCopies {
                 .toList();
     }
 
-    /** The step that is left after a promotion. */
+    /** The step that remains for the operator after a promotion. */
     static Optional<String> noteOnPause(ClusterImage image, String topic) {
         return scheduleTopic(image, topic)
                 .filter(found -> ScheduledRecords.isPaused(found.configs()))
@@ -81,7 +81,7 @@ final class ScheduleCopies {
                 .filter(topic -> ScheduledRecords.targetOf(topic.configs()).isPresent());
     }
 
-    /** What to do about records that only the source has of a promoted topic; empty for a topic that has nothing to do with schedules. */
+    /** What to do about records of a promoted topic that only the source has; empty if the topic is unrelated to schedules. */
     static Optional<String> adviceOnLack(ClusterImage image, String topic) {
         if (scheduleTopic(image, topic).isPresent()) {
             return Optional.of(

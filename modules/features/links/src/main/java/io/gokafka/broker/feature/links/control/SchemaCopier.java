@@ -22,23 +22,27 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the schemas of one link's source. It has a connection of its own, so records that wait for a schema do not wait for the link's groups.
+ * Copies the schemas from one link's source. It has its own connection, so records that are waiting for a schema do not also wait for the
+ * link's groups.
  *
- * <p>Threading: safe for use by several threads; one copies at a time.
+ * <p>Threading: thread-safe; one sync runs at a time.
  */
 final class SchemaCopier implements AutoCloseable {
-    /** The mark of a link whose schemas had no clash at some time. An earlier version's link may have a clash from the start, and goes on. */
+    /**
+     * Marks a link whose schemas were once free of conflicts. A link created before schemas were mirrored may have had a conflict from the
+     * start, and keeps running.
+     */
     static final String GUARDED = "guarded";
 
     /** The kind of that mark. */
     static final String MARKS = "link";
 
-    /** A registry that shows no change is read again after so many times the duration of its last reading. */
+    /** An unchanged registry is read again after this multiple of the time that its last read took. */
     private static final int REST = 20;
 
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The {@code revision} is empty when no registry was read. */
+    /** {@code revision} is empty if no registry was read. */
     record Copied(LinkSet link, Optional<String> revision, List<Finding> findings, int versions) {}
 
     private final LinkParts parts;
@@ -52,7 +56,7 @@ final class SchemaCopier implements AutoCloseable {
         this.source = new SourceConnection(parts.sources());
     }
 
-    /** Reads a source's registry, and has it imported. The round gets the findings. Returns the revision that was read. */
+    /** Reads and imports a source's registry, adding the findings to the round. Returns the revision that was read. */
     static Optional<String> copy(ImportRound round, Source source) throws InterruptedException {
         if (!round.knows(RegistryContent.class)) {
             return Optional.empty();
@@ -75,7 +79,7 @@ final class SchemaCopier implements AutoCloseable {
         return content.map(RegistryContent::revision);
     }
 
-    /** Copies the schemas. A regular round leaves a registry alone that shows no change, and was read a short time ago. */
+    /** Copies the schemas. A periodic round skips a registry that was read recently and shows no change. */
     Copied sync(LinkSet link, ImportRound.Mode mode) throws InterruptedException {
         if (!lock.tryLock(LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the source's schemas are still being copied");
@@ -142,7 +146,7 @@ final class SchemaCopier implements AutoCloseable {
         return copied.revision().orElse("");
     }
 
-    /** The findings of the last copy. Does not wait. */
+    /** The findings of the last sync. Does not block. */
     List<Finding> findings() {
         Copied known = last;
         return known == null ? List.of() : known.findings();

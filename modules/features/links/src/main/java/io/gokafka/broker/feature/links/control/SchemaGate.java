@@ -22,19 +22,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets records into a copy only after the schemas that the source had when they were fetched. A producer registers a schema before it writes a
- * record with that schema's id. So one question to the source after a fetch covers that fetch, and all earlier fetches.
+ * Admits records to a mirror topic only after the schemas that the source had when they were fetched. A producer registers a schema before
+ * writing a record with its ID, so one check of the source after a fetch covers that fetch and all earlier ones.
  *
- * <p>Threading: safe for use by several threads. The first waiting thread asks for all others.
+ * <p>Threading: thread-safe. The first waiting thread checks on behalf of the others.
  */
 final class SchemaGate implements RecordGate {
-    /** Bounds the questions to a busy source. */
+    /** Limits the rate of checks against a busy source. */
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(25);
 
-    /** A registry beside the source takes several requests for one question. */
+    /** A separate registry needs several requests per check. */
     private static final Duration BETWEEN_REST_QUESTIONS = Duration.ofMillis(200);
 
-    /** A source without a registry is asked seldom. It gets one only by an upgrade, or by a change of the link. */
+    /** A source without a registry is rarely checked, since it gains one only through an upgrade or a change to the link. */
     private static final Duration WITHOUT_REGISTRY = Duration.ofSeconds(10);
 
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);

@@ -9,9 +9,9 @@ import io.gokafka.broker.feature.links.metadata.LinkSource;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A link's source on the metadata's leader, and whether it answers. For one thread at a time; {@link #problem} and {@link #close} are for any thread. */
+/** The metadata leader's connection to a link's source, and its health. Not thread-safe, except for {@link #problem} and {@link #close}. */
 final class SourceConnection implements AutoCloseable {
-    /** Something that reads the source. */
+    /** An operation that reads from the source. */
     interface Reading<T> {
         T from(Source source) throws InterruptedException;
     }
@@ -27,10 +27,10 @@ final class SourceConnection implements AutoCloseable {
     }
 
     /**
-     * Reads the source, after a check that it is still the same cluster.
+     * Reads from the source, after checking that it is still the same cluster.
      *
-     * @throws SourceException of the source
-     * @throws RequestException when another cluster answers, and of the reading
+     * @throws SourceException if the source fails
+     * @throws RequestException if another cluster responds, or if {@code reading} throws it
      */
     <T> T read(LinkSet link, Reading<T> reading) throws InterruptedException {
         Source source;
@@ -41,14 +41,14 @@ final class SourceConnection implements AutoCloseable {
         } catch (SourceException | RequestException e) {
             problem = LinkErrors.text(e);
             if (e instanceof RequestException) {
-                disconnect(); // the connection has learnt the other cluster's brokers, and might stay with them
+                disconnect(); // the connection has discovered the other cluster's brokers, and might stick to them
             }
             throw e;
         }
         return reading.from(source);
     }
 
-    /** Why the last attempt has not reached the source; empty when it has. */
+    /** Why the last attempt did not reach the source, or empty if it did. */
     String problem() {
         return problem;
     }

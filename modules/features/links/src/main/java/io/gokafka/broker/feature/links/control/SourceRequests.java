@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
-/** Answers the requests that name a source: check, create and alter. Safe for use by several threads. */
+/** Handles the requests that specify a source: check, create and alter. Thread-safe. */
 final class SourceRequests {
-    /** Each such request has connections, and a list of all the source's partitions. */
+    /** Each such request holds connections and a list of all the source's partitions. */
     private static final int AT_ONCE = 4;
 
     private final LinkParts parts;
@@ -49,7 +49,7 @@ final class SourceRequests {
         return read(request.source(), source -> new LinkCheck(parts, source, request.scope()).run());
     }
 
-    /** The broker that the client asks makes the check, which can take long. The metadata's leader only stores the link. */
+    /** The broker that receives the request runs the check, which can be slow. The metadata leader only stores the link. */
     CreateLink.Result create(CreateLink request, RequestContext client) throws InterruptedException {
         LinkDecisions.checkNew(cluster.image(), request.name());
         LinkDecisions.checkRate(request.bytesPerSecond());
@@ -80,7 +80,7 @@ final class SourceRequests {
         request.scope().ifPresent(LinkDecisions::check);
         request.bytesPerSecond().ifPresent(LinkDecisions::checkRate);
         if (request.source().isPresent() && !kernel.leader().isProven(client)) {
-            // A request that is passed on to the leader has too little time to learn why a source is silent.
+            // A request forwarded to the leader has too little time to find out why a source is not responding.
             var _ = read(completed(request), SourceRequests::clusterId);
         }
         return LeaderWork.change(kernel, request, client, () -> {
@@ -92,7 +92,7 @@ final class SourceRequests {
         });
     }
 
-    /** A change of the cluster's address keeps the registry, and a change of the registry keeps the address. */
+    /** Changing the cluster's address keeps the registry, and vice versa. */
     private SourceContact completed(AlterLink request) {
         try {
             return sources.completed(
@@ -103,7 +103,7 @@ final class SourceRequests {
         }
     }
 
-    /** Also tries the registry. */
+    /** Also checks the registry. */
     private static String clusterId(Source source) {
         if (source instanceof SourceWithRegistry named) {
             named.registry().check();

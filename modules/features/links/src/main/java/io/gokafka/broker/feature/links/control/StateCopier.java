@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies what a source has beside topics and schemas: groups, queues, ACLs and quotas. For one thread at a time.
+ * Copies a source's groups, queues, ACLs and quotas. Not thread-safe.
  *
- * <p>A source logs each request that it refuses. So the regular rounds repeat such a request only once a minute.
+ * <p>A source logs every request that it rejects, so periodic rounds repeat a rejected request only once a minute.
  */
 final class StateCopier {
     /** The kinds of state that links read from a source. */
@@ -59,7 +59,7 @@ final class StateCopier {
         this.parts = parts;
     }
 
-    /** Throws {@link IllegalStateException} when a feature has portable state that no link would copy. */
+    /** Throws {@link IllegalStateException} if a feature has portable state that no link would copy. */
     static void checkKinds(PortableStates states) {
         for (PortableState<?> state : states.all()) {
             if (state.isCopiedByLinks() && !KINDS.contains(state.type())) {
@@ -69,8 +69,8 @@ final class StateCopier {
     }
 
     /**
-     * The copies whose positions may be imported. A topic that the source has deleted, or has created anew, says nothing about its copy. A
-     * partition that has stopped is left out, because the source's offsets may mean other records there. So is a partition without a leader.
+     * The mirror topics whose positions may be imported. Topics that the source has deleted or re-created are omitted. So are leaderless
+     * partitions, and stopped ones, where the source's offsets may refer to different records.
      */
     static Map<String, ImportTerms.Copy> targets(Source source, List<Copy> copies) {
         Map<String, UUID> ids = new HashMap<>();
@@ -87,13 +87,13 @@ final class StateCopier {
         return targets;
     }
 
-    /** The copies of a link, for a round that imports no positions. */
+    /** A link's mirror topics, for a round that imports no positions. */
     static Map<String, ImportTerms.Copy> withoutPartitions(List<CopySet> copies) {
         return copies.stream()
                 .collect(Collectors.toMap(CopySet::name, copy -> new ImportTerms.Copy(copy.topic(), Map.of())));
     }
 
-    /** Names the copies that {@link #targets} has left out. A promotion must not pass over their groups. */
+    /** Reports the topics that {@link #targets} omitted, because a promotion must not overlook their groups. */
     static void noteUnlisted(ImportRound round, List<Copy> copies) {
         copies.stream()
                 .map(Copy::name)
@@ -104,7 +104,7 @@ final class StateCopier {
                         name)));
     }
 
-    /** Returns whether the positions of all groups were copied. The round has the findings. */
+    /** Returns whether the positions of all groups were copied. The findings go to the round. */
     boolean copy(ImportRound round, Source source) throws InterruptedException {
         boolean hasGroups = true;
         if (!round.scope().groups().isEmpty() && !round.copies().isEmpty()) {
@@ -135,12 +135,12 @@ final class StateCopier {
         }
     }
 
-    /** The groups that the source has listed, and whose positions have never been copied. */
+    /** The groups that the source listed, but whose positions have never been copied. */
     List<Finding> unplaced() {
         return List.copyOf(unplaced);
     }
 
-    /** A round replaces what was known of its topics, unless the list of groups has failed. */
+    /** A round replaces what was known about its topics, unless listing the groups failed. */
     private void noteUnplaced(ImportRound round, Set<Finding> found, boolean isListed) {
         if (round.mode() != ImportRound.Mode.COMPARE) {
             Stream<Finding> kept = unplaced.stream()
@@ -175,7 +175,7 @@ final class StateCopier {
         }
     }
 
-    /** Also for a round whose topics are unknown, because a revoked right must not wait for the topics. */
+    /** Also runs for a round whose topics are unknown, because revoking a permission must not wait for them. */
     static void copyAcls(ImportRound round, Source source) throws InterruptedException {
         if (round.scope().copiesAcls() && !round.hasLinkMark(Promotions.FAILED_OVER)) {
             var _ = round.attempt("ACLs", () -> {
@@ -188,7 +188,7 @@ final class StateCopier {
         }
     }
 
-    /** While the source's brokers disagree, takes away the rights that one of them has lost, and then fails. */
+    /** If the source's brokers disagree, revokes the permissions that any of them no longer grants, and then fails. */
     private static AclRules listedAcls(ImportRound round, SourceAccess access) throws InterruptedException {
         try {
             return new AclRules(access.acls(), false);
@@ -204,7 +204,7 @@ final class StateCopier {
         }
     }
 
-    /** The users who have a password at the source and none here. A source tells its users only to its administrators. */
+    /** The users who have a password at the source but not here. A source lists its users only to administrators. */
     static List<String> missingUsers(ClusterCaller cluster, Source source) {
         Set<String> here = Set.copyOf(cluster.kernel().security().users().names());
         try {
@@ -220,7 +220,7 @@ final class StateCopier {
         return new Remembered(findings, parts.nanos().getAsLong());
     }
 
-    /** Gives a regular round the findings of a recent one, in the place of a new question. */
+    /** Lets a periodic round reuse the findings of a recent one instead of asking again. */
     private boolean repeat(@Nullable Remembered last, ImportRound round) {
         if (last == null
                 || round.mode() != ImportRound.Mode.FOLLOW

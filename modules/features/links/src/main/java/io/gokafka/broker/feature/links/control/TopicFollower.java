@@ -31,26 +31,26 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Creates the copies of a link's topics, and gives them the partitions and the settings that the source has. For the metadata's leader. */
+/** Creates a link's mirror topics, and keeps their partitions and settings in sync with the source. Used on the metadata leader. */
 record TopicFollower(ClusterCaller cluster, InstantSource clock) {
     private static final System.Logger LOG = System.getLogger(TopicFollower.class.getName());
 
     /**
-     * What following has come to.
+     * The result of a sync.
      *
-     * @param problems by name, why a topic is not copied or not followed
-     * @param gone the copies whose topics the source has deleted
-     * @param leftOut the settings that the copies lack
+     * @param problems why each topic is not mirrored or not kept in sync, by name
+     * @param gone the mirror topics whose source topics were deleted
+     * @param leftOut the settings that the mirror topics did not get
      */
     record Followed(Map<String, String> problems, Set<String> gone, List<Finding> leftOut) {
         static final Followed NOTHING = new Followed(Map.of(), Set.of(), List.of());
     }
 
     /**
-     * Follows the source once. A topic that the source has deleted stays as it is.
+     * Syncs with the source once. A topic that the source has deleted is left as it is.
      *
-     * @param wanted which of the source's topics to look at
-     * @throws SourceException when the source does not list its topics
+     * @param wanted selects the source topics to look at
+     * @throws SourceException if the source does not list its topics
      */
     Followed follow(LinkSet link, Source source, Predicate<String> wanted) throws InterruptedException {
         Map<String, Copy> copies = new HashMap<>();
@@ -96,7 +96,7 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         return followed;
     }
 
-    /** Whether a link's topics may demand schema ids, because the link copies the schemas. */
+    /** Whether a link's topics may require schema IDs, because the link copies the schemas. */
     static boolean copiesSchemas(LinkScope scope, Source source) {
         return !scope.skipsSchemas() && SourceExports.hasRegistry(source);
     }
@@ -105,7 +105,7 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         return cluster.kernel().metadata().allowsTiering();
     }
 
-    /** A list also lacks the topics that the link's user may not describe. */
+    /** A listing also omits the topics that the link's user may not describe. */
     private static void explain(Followed followed, String absent, Outcome<SourceTopics.Settings> answer) {
         if (answer instanceof Outcome.Failed<SourceTopics.Settings>(SourceException failure)) {
             if (failure instanceof SourceException.Refused refusal
@@ -137,7 +137,7 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         Optional<UUID> sourceId = Optional.of(topic.id()).filter(id -> !id.equals(SourceTopics.NO_ID));
         int factor = link.scope().replicationFactor();
         MetadataAccess metadata = cluster.kernel().metadata();
-        // With the default retention, the trial could break a limit that the copy keeps.
+        // With the default retention, the trial could exceed a limit that the mirror topic itself respects.
         Map<String, String> retention = new HashMap<>(CopiedSettings.ofNewCopy(settings, hasSchemas, canTier(), 1));
         retention.keySet().retainAll(Set.of("retention.ms", "cleanup.policy"));
         CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, retention, true);

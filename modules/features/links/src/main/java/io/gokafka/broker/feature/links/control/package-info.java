@@ -1,6 +1,6 @@
 /**
- * The requests about links, and what the leader of the metadata does for them. A {@code LinkRunner} follows one source's topics, offsets and
- * ACLs, and drives promotions. The leaders of partitions learn each step from the metadata, and {@code LeaderPoller} asks them how far they are.
+ * Link requests, and the metadata leader's work for them. A {@code LinkRunner} follows one source's topics, offsets and ACLs, and drives
+ * promotions. Partition leaders learn of each step from the metadata, and {@code LeaderPoller} polls them for their progress.
  */
 @NullMarked
 package io.gokafka.broker.feature.links.control;

@@ -12,13 +12,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the batches of a copy with those of its source. Both sides compact by themselves, so a record may be missing on a side that
- * compacts. Every record that both sides have must be equal.
- *
- * <p>Threading: for one thread.
+ * Compares a mirror partition's batches with the source's. The two sides compact independently, so a record may be missing on a side that
+ * compacts, but every record that both have must be equal. Not thread-safe.
  */
 final class BatchComparison {
-    /** The bytes before the magic hold the base offset, the length and the leader epoch. Only the epoch differs in a copy. */
+    /** The bytes before the magic hold the base offset, length and leader epoch. Only the epoch differs in a mirror. */
     private static final int MAGIC = 16;
 
     private final boolean sourceCompacts;
@@ -28,16 +26,16 @@ final class BatchComparison {
     private long compactedRecords;
     private Optional<String> difference = Optional.empty();
 
-    /** @param compactedHere the offset below which the copy's own compaction may have removed records */
+    /** @param compactedHere the offset below which the mirror's own compaction may have removed records */
     BatchComparison(boolean sourceCompacts, LongSupplier compactedHere) {
         this.sourceCompacts = sourceCompacts;
         this.compactedHere = compactedHere;
     }
 
     /**
-     * Compares all batches of both sides within the same offsets, each side in order.
+     * Compares the batches of both sides over the same offsets. Each side must be in order.
      *
-     * @param from the records below this offset are deleted, or were compared before
+     * @param from records below this offset were deleted or already compared
      */
     void compare(Iterator<RecordBatch> here, Iterator<RecordBatch> there, long from) {
         RecordBatch ours = nextWithRecords(here);
@@ -113,7 +111,7 @@ final class BatchComparison {
         }
     }
 
-    /** Notes a difference, unless one is known. */
+    /** Records a difference, unless one was already found. */
     void differ(String how) {
         difference = difference.or(() -> Optional.of(how));
     }

@@ -1,10 +1,11 @@
 package io.gokafka.broker.feature.links.copy;
 
 /**
- * Knows since when a copy needs no older tombstone or marker of its source. The source keeps a tombstone for {@code delete.retention.ms} after
- * it was written. So a copy that has everything the source had at some time misses no tombstone until that much later.
+ * Tracks the time up to which a mirror has seen all of its source's tombstones and markers. The source keeps a tombstone for {@code
+ * delete.retention.ms} after it is written, so a mirror that has everything the source had at some time cannot miss one until that much
+ * later.
  *
- * <p>Times are milliseconds since 1970. Threading: for one thread.
+ * <p>Times are epoch milliseconds. Not thread-safe.
  */
 final class Completeness {
     private static final long NO_TARGET = -1;
@@ -21,15 +22,17 @@ final class Completeness {
         return since;
     }
 
-    /** The copy has nothing that a tombstone could delete, or an operator has accepted the loss. */
+    /** Call when the mirror has nothing that a tombstone could delete, or an operator has accepted the loss. */
     void restart(long time) {
         since = time;
     }
 
-    /** The source ended at an offset at some time, and the copy ends at another offset now. Returns whether the copy has reached such an end. */
+    /**
+     * Records the source's end offset at some time, and the mirror's current one. Returns whether the mirror has reached a recorded end.
+     */
     boolean observe(long sourceEnd, long time, long copyEnd) {
         if (sourceEnd < copyEnd) {
-            return false; // a new leader of the source does not know its high watermark yet
+            return false; // a new leader at the source does not know its high watermark yet
         }
         boolean hasReached = sourceEnd == copyEnd || (targetOffset != NO_TARGET && copyEnd >= targetOffset);
         if (hasReached) {

@@ -35,17 +35,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Keeps a copier for each copy that this broker leads, and promotes the partitions whose copying has ended. The metadata says which those are.
+ * Runs a {@link PartitionCopier} for each mirror partition that this broker leads, and promotes those whose mirroring has ended, as the
+ * metadata directs.
  *
- * <p>Threading: one job owns the copiers. The methods of {@link PartitionCopies} are safe for use by several threads.
+ * <p>Threading: one job owns the mirrors. The {@link PartitionCopies} methods are thread-safe.
  */
 public final class Copiers implements PartitionCopies {
-    /** An election is reported to the metadata, which wakes the job. This interval is for what the job could not see yet then. */
+    /** Elections are reported to the metadata, which wakes the job. This interval catches what was not yet visible at that moment. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final Duration WHILE_PROMOTING = Duration.ofMillis(50);
 
-    /** How often all partitions of the broker are searched for a copy that the metadata does not know. */
+    /** How often the broker's partitions are scanned for mirrors that the metadata does not know. */
     private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
@@ -75,10 +76,10 @@ public final class Copiers implements PartitionCopies {
     }
 
     /**
-     * Adds the job that copies and promotes.
+     * Adds the job that mirrors and promotes.
      *
-     * @param sources opens a link's source. It may throw {@link SourceException} or {@link ConfigException}, and is then asked again later
-     * @param gates makes the gate of a link, by the link's id
+     * @param sources opens a link's source. If it throws {@link SourceException} or {@link ConfigException}, it is retried later
+     * @param gates creates a link's gate, given the link's ID
      */
     public static PartitionCopies install(
             FeatureContext context, Function<LinkSource, Source> sources, Function<UUID, RecordGate> gates) {
@@ -95,7 +96,7 @@ public final class Copiers implements PartitionCopies {
         return Worker.of("link-copiers", INTERVAL, this::run);
     }
 
-    /** Runs until the job is interrupted, and then ends the links' threads. */
+    /** Runs until interrupted, and then stops the links' threads. */
     private void run() throws InterruptedException {
         try {
             while (true) {
@@ -192,7 +193,7 @@ public final class Copiers implements PartitionCopies {
         }
     }
 
-    /** A log may lose its promotion when a replica is made to lead alone. If the link is deleted by then, no record names the topic. */
+    /** A log can lose its promotion in an unclean election. If the link has been deleted by then, no record refers to the topic. */
     private void promoteOrphans(ClusterImage image) {
         long now = services.nanos().getAsLong();
         if (now - orphansSoughtAt < ORPHAN_INTERVAL.toNanos()) {
@@ -223,7 +224,7 @@ public final class Copiers implements PartitionCopies {
         }
     }
 
-    /** A group that the cluster does not know to have begun may begin anew, without what it has committed. */
+    /** Until the cluster knows that a Raft group has begun, it may start over and lose what it has committed. */
     private Optional<TopicLog> led(PartitionKey key) {
         return hosted.find(key)
                 .filter(each -> each.replica().isLeader() && each.replica().hasBegun())

@@ -3,14 +3,14 @@ package io.gokafka.broker.feature.links.copy;
 import java.util.Optional;
 
 /**
- * One step of the comparison of a partition with its source.
+ * One step in comparing a partition with its source.
  *
- * @param nextOffset where the next step begins
- * @param isDone whether the step has reached the end of the shorter side, or has found a difference
- * @param batches how many batches were equal in their offsets and checksums, or in the records that both sides still have
- * @param bytes the size of these batches here
- * @param compactedRecords how many records only one side has, because the other side's compaction has removed them
- * @param difference the first difference, in words
+ * @param nextOffset where the next step starts
+ * @param isDone whether the step reached the end of the shorter side or found a difference
+ * @param batches the number of batches that matched, by offsets and checksums or by the records that both sides still have
+ * @param bytes the local size of those batches
+ * @param compactedRecords the number of records that only one side has because the other compacted them away
+ * @param difference a description of the first difference
  */
 public record CopyComparison(
         long nextOffset,

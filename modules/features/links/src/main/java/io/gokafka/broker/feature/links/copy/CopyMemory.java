@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bounds the batches that all links of a broker hold. Half of the memory is for batches that wait for their commit. The readers share a quarter for
- * the answers under way, and the last answers may exceed the half by that much.
- *
- * <p>Threading: safe for use by several threads.
+ * Limits the memory that all links on a broker use for batches. Half is for batches awaiting commit. The readers share a quarter for
+ * in-flight responses, so the last responses can exceed the half by that much. Thread-safe.
  */
 final class CopyMemory {
     private static final int MIN_FETCH = 64 << 10;
@@ -24,7 +22,7 @@ final class CopyMemory {
         this.uncommitted = MemoryAccount.HEAP.pooled("links", total);
     }
 
-    /** An eighth of the heap, and at most 128 MiB. */
+    /** An eighth of the heap, up to 128 MiB. */
     static CopyMemory ofHeap(long heapBytes) {
         return new CopyMemory(Math.min(heapBytes / 8, 128 << 20));
     }
@@ -34,12 +32,12 @@ final class CopyMemory {
         return uncommitted.used() < total / 2 && uncommitted.available() > 0;
     }
 
-    /** With so many uncommitted bytes a partition fetches no more, so a partition that cannot commit leaves room for the others. */
+    /** A partition stops fetching at this many uncommitted bytes, so one that cannot commit leaves room for the others. */
     long partitionBytes() {
         return total / 8;
     }
 
-    /** What the reader of one of so many links may have under way. */
+    /** The bytes that one reader may have in flight, given the number of links. */
     int fetchBytes(int links) {
         return (int) Math.max(MIN_FETCH, Math.min(total / 4, uncommitted.available()) / Math.max(2, links));
     }
@@ -52,7 +50,7 @@ final class CopyMemory {
         uncommitted.giveBack(bytes);
     }
 
-    /** The batches in a buffer of their own. A slice of a large answer would keep the whole answer in memory, and count only for its own size. */
+    /** Copies the batches into their own buffer. A slice would pin a whole large response in memory while counting only its own size. */
     static List<RecordBatch> detached(List<RecordBatch> batches) {
         long bytes = batches.stream().mapToLong(RecordBatch::sizeInBytes).sum();
         if (batches.isEmpty() || isMostOfItsArray(batches.getFirst().buffer(), bytes)) {

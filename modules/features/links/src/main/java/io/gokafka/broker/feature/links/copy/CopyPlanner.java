@@ -15,30 +15,33 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * Decides what the answers of the source do to one copy. It does no IO, and assumes that its steps succeed: after a failure, a new planner
- * starts from the log.
+ * Turns the source's responses into steps for one mirror partition. It does no I/O and assumes that its steps succeed, so after a failure a
+ * new planner starts from the log.
  *
- * <p>Times are milliseconds since 1970. Threading: for one thread.
+ * <p>Times are epoch milliseconds. Not thread-safe.
  */
 final class CopyPlanner {
-    /** A source that was compacted long ago has gaps everywhere. Without this time, a tiny {@code delete.retention.ms} would stop each first pass. */
+    /**
+     * A source that was compacted long ago has gaps everywhere. Without this minimum, a tiny {@code delete.retention.ms} would stop every
+     * first pass.
+     */
     static final Duration MIN_FIRST_PASS = Duration.ofMinutes(1);
 
-    /** A compacted copy notes at most this often that it is complete. */
+    /** A compacted mirror records that it is complete at most this often. */
     static final Duration MIN_NOTE_INTERVAL = Duration.ofSeconds(10);
 
     /**
      * What the topic's settings and the operator allow.
      *
-     * @param tombstoneMillis {@code delete.retention.ms}; empty when the topic is not compacted
+     * @param tombstoneMillis {@code delete.retention.ms}; empty if the topic is not compacted
      * @param acceptedBelow the offset below which an operator has accepted missing records
      */
     record Rules(OptionalLong tombstoneMillis, long acceptedBelow) {}
 
     /**
-     * The log when the planner starts.
+     * The state of the log when the planner starts.
      *
-     * @param history empty when no link has written to the log
+     * @param history empty if no link has written to the log
      */
     record Log(Optional<CopyHistory> history, long start, long end, boolean hasOpenTransaction) {}
 
@@ -55,7 +58,7 @@ final class CopyPlanner {
     private long start;
     private long end;
 
-    /** Above {@link #end} when the source starts there. The source's first batch may begin below its start. */
+    /** Above {@link #end} if the source starts later. The source's first batch may begin below its start offset. */
     private long fetchOffset;
 
     CopyPlanner(Log log, long now) {
@@ -72,22 +75,22 @@ final class CopyPlanner {
         this.fetchOffset = end;
     }
 
-    /** The stop that an earlier leader has written into the log. */
+    /** The stop that an earlier leader wrote to the log. */
     Optional<CopyStop> storedStop() {
         return note.stage() == CopyNote.Stage.DIVERGED
                 ? Optional.of(Stops.lostRecords(end, OptionalLong.empty()))
                 : Optional.empty();
     }
 
-    /** What to ask the source for. */
+    /** What to fetch from the source. */
     SourceReader.Position position(UUID sourceTopic) {
         return new SourceReader.Position(sourceTopic, fetchOffset, lastEpoch);
     }
 
     /**
-     * Takes the source's answer for the {@link #position}.
+     * Plans the steps for the source's response to {@link #position}.
      *
-     * @param askedAt a time before the source was asked
+     * @param askedAt a time before the request was sent
      */
     Plan plan(Fetched fetched, Rules rules, long askedAt, long now) {
         Optional<CopyStop> stop = switch (fetched) {
@@ -103,7 +106,7 @@ final class CopyPlanner {
         return plan;
     }
 
-    /** The stop goes into the log: the source may grow past the copy's end again, and then look whole to a later leader. */
+    /** The stop is written to the log, because the source may grow past the mirror's end again and look intact to a later leader. */
     private Optional<CopyStop> diverged(long agreed) {
         write(CopyNote.Stage.DIVERGED, note.epoch(), false);
         return Optional.of(Stops.lostRecords(end, OptionalLong.of(agreed)));
@@ -114,13 +117,13 @@ final class CopyPlanner {
             return Optional.empty();
         }
         if (hasRecords || note.stage() != CopyNote.Stage.FIRST_PASS) {
-            // A first pass loses nothing here, because a copy follows the source's start. An accepted gap may have
-            // grown since.
+            // A first pass loses nothing here, because a mirror follows the source's start offset. An accepted gap may
+            // have grown since.
             if (note.stage() != CopyNote.Stage.FIRST_PASS && end >= rules.acceptedBelow()) {
                 return Optional.of(Stops.gap(end, sourceStart));
             }
-            // The markers of the open transactions may be in the gap. So the records go first, and then the
-            // transactions.
+            // The markers of open transactions may be in the gap, so the records are deleted before the transactions
+            // are ended.
             followStart(end);
             completeness.restart(askedAt);
             write(CopyNote.Stage.FIRST_PASS, CopyNote.NO_EPOCH, true);
@@ -131,7 +134,7 @@ final class CopyPlanner {
     }
 
     private Optional<CopyStop> copy(Fetched.Batches fetched, Rules rules, long askedAt, long now) {
-        followStart(fetched.start()); // first, as that makes room on a full disk
+        followStart(fetched.start()); // first, because it frees space on a full disk
         if (!hasRecords || start == end) {
             completeness.restart(askedAt);
         }
@@ -166,7 +169,7 @@ final class CopyPlanner {
             return Optional.empty();
         }
         if (checked.isPresent() && batch.baseOffset() < end) {
-            return diverged(batch.baseOffset()); // compaction never moves the borders of a batch with records
+            return diverged(batch.baseOffset()); // compaction never moves the boundaries of a batch that has records
         }
         boolean lacksRecords = batch.baseOffset() > fetchOffset || batch.recordCount() <= batch.lastOffsetDelta();
         if (lacksRecords && mayMissTombstones(rules, now) && !acceptLoss(rules, now)) {
@@ -194,7 +197,7 @@ final class CopyPlanner {
                         > Math.max(least, rules.tombstoneMillis().getAsLong());
     }
 
-    /** The open transactions are known only for the log's end when the planner started. A stopped copy is still at that end. */
+    /** Open transactions are known only as of the log's end when the planner started, which is where a stopped mirror still is. */
     private boolean acceptLoss(Rules rules, long now) {
         if (end >= rules.acceptedBelow() || end != first.end() || first.hasOpenTransaction()) {
             return false;
@@ -212,7 +215,7 @@ final class CopyPlanner {
                                 rules.tombstoneMillis().getAsLong() / 4);
     }
 
-    /** The note stands before the hole: the offsets of a gap may belong to the later epoch. */
+    /** The note precedes the hole, because the offsets in a gap may belong to the later epoch. */
     private void writeEpoch(int epoch) {
         if (!isNoted || epoch != note.epoch()) {
             write(note.stage(), epoch, false);

@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How far the copy of one partition is, on its leader.
+ * The progress of one mirror partition, on its leader.
  *
- * @param topic the topic's id here
- * @param partition the partition's number
- * @param startOffset the first offset here
- * @param endOffset the high watermark here
- * @param source the source's partition as last seen; empty until this leader has confirmed that the source still has what was copied
+ * @param topic the topic's ID in this cluster
+ * @param partition the partition number
+ * @param startOffset the local log start offset
+ * @param endOffset the local high watermark
+ * @param source the source partition as last seen; empty until this leader has confirmed that the source still has what was copied
  * @param hasOpenTransaction whether a copied transaction has no committed marker
- * @param promotion where the copying ended, once the promotion is committed
- * @param copiedBytes what this broker has copied since it began to lead the partition
- * @param stop why the partition copies nothing until an operator acts
- * @param lastError why the last attempt failed; the leader tries again by itself. Empty after an attempt that succeeded
+ * @param promotion where mirroring ended, once the promotion is committed
+ * @param copiedBytes the bytes copied since this broker became the leader
+ * @param stop why the partition is stopped until an operator acts
+ * @param lastError why the last attempt failed, or empty if it succeeded. The leader retries automatically
  */
 public record CopyProgress(
         UUID topic,
@@ -31,11 +31,11 @@ public record CopyProgress(
         Optional<CopyStop> stop,
         Optional<String> lastError) {
     /**
-     * The offsets of the source's partition.
+     * The offsets of the source partition.
      *
-     * @param startOffset its first offset
+     * @param startOffset its log start offset
      * @param endOffset its high watermark
-     * @param age the time since the source was asked for them
+     * @param age the time since they were requested
      */
     public record SourceOffsets(long startOffset, long endOffset, Duration age) {}
 }

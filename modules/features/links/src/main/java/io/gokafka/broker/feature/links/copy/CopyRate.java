@@ -1,9 +1,8 @@
 package io.gokafka.broker.feature.links.copy;
 
 /**
- * Limits the speed of one link on one broker. The size of an answer is known only afterwards, so the link waits until the last answer is paid for.
- *
- * <p>Threading: for one thread.
+ * Throttles one link on one broker. A response's size is known only afterward, so the link waits until the last response is paid for. Not
+ * thread-safe.
  */
 final class CopyRate {
     private static final int MIN_FETCH = 4 << 10;
@@ -13,7 +12,7 @@ final class CopyRate {
     private double debt;
     private long paidAt;
 
-    /** @param now a steady clock, in nanoseconds */
+    /** @param now the monotonic clock, in nanoseconds */
     CopyRate(long now) {
         this.paidAt = now;
     }
@@ -21,10 +20,10 @@ final class CopyRate {
     /**
      * How long to wait before the next fetch, in nanoseconds.
      *
-     * @param limit bytes a second from now on; 0 for no limit
+     * @param limit in bytes per second from now on; 0 for unlimited
      */
     long waitNanos(double limit, long now) {
-        // The time of a fetch counts for its bytes. A longer pause gives no right to a burst.
+        // A fetch's own duration is credited, but a longer pause earns no burst.
         debt = Math.max(-limit / FETCHES_A_SECOND, debt - bytesPerSecond * (now - paidAt) / 1e9);
         paidAt = now;
         bytesPerSecond = limit;

@@ -8,12 +8,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What the copiers of a broker share.
+ * The services that all mirror partitions on a broker share.
  *
- * @param sources opens a link's source; the caller closes it
- * @param gates makes the gate of a link, by the link's id
- * @param clock the time that is written into logs
- * @param nanos a steady clock
+ * @param sources opens a link's source, which the caller closes
+ * @param gates creates a link's gate, given the link's ID
+ * @param clock the wall clock, for times written to logs
+ * @param nanos the monotonic clock
  */
 record CopyServices(
         Function<LinkSource, Source> sources,

@@ -10,18 +10,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/**
- * What the leader of one copy has seen lately, and when the leader tries again after a failure.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** What the leader of a mirror partition has seen recently, and when it retries after a failure. Thread-safe. */
 final class CopyStatus {
     private static final long FIRST_PAUSE = Duration.ofMillis(50).toNanos();
 
-    /** The source is between two leaders, or this cluster is busy. Copying must go on soon after that ends. */
+    /** For a leader change at the source, or when this cluster is busy. Mirroring must resume soon afterward. */
     private static final long MAX_PAUSE = Duration.ofSeconds(1).toNanos();
 
-    /** After a "no" of the source, and on a full disk. */
+    /** For a rejection by the source, or a full disk. */
     private static final long MAX_PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5).toNanos();
 
     private record Seen(long start, long end, long askedAt) {}
@@ -34,12 +30,12 @@ final class CopyStatus {
     private long pause;
     private long failedAt;
 
-    /** @param nanos a steady clock */
+    /** @param nanos the monotonic clock */
     CopyStatus(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** The source had these offsets when it was asked, by the steady clock. */
+    /** Records the source's offsets, and when they were requested on the monotonic clock. */
     synchronized void saw(long start, long end, long askedAt) {
         source = Optional.of(new Seen(start, end, askedAt));
     }
@@ -59,7 +55,7 @@ final class CopyStatus {
         failedAt = nanos.getAsLong();
     }
 
-    /** A failure that takes back the stop. */
+    /** Records a failure and clears the stop. */
     synchronized void resumeAfter(Throwable why) {
         stop = Optional.empty();
         failed(why);
@@ -69,11 +65,11 @@ final class CopyStatus {
         stop = Optional.of(why);
         error = Optional.empty();
         if (why.kind() == CopyStop.Kind.SOURCE_LOST_RECORDS || why.kind() == CopyStop.Kind.SOURCE_RECREATED) {
-            source = Optional.empty(); // equal ends would mean nothing
+            source = Optional.empty(); // equal end offsets would prove nothing
         }
     }
 
-    /** An operator has asked for another attempt. */
+    /** Call when an operator requests another attempt. */
     synchronized void resumed() {
         stop = Optional.empty();
         pause = 0;
@@ -83,7 +79,7 @@ final class CopyStatus {
         return stop.isPresent();
     }
 
-    /** Whether the pause after the last failure lasts. */
+    /** Whether the backoff after the last failure is still in effect. */
     synchronized boolean isBackingOff() {
         return pause > 0 && nanos.getAsLong() - failedAt < pause;
     }
@@ -91,7 +87,7 @@ final class CopyStatus {
     CopyProgress progress(PartitionKey key, TopicLog partition) {
         long start = partition.reader().logStartOffset();
         long end = partition.reader().highWatermark();
-        // Read after the end: a transaction that is open below that end must be seen.
+        // Read after the end offset, so that any transaction open below it is seen.
         boolean hasOpenTransaction = partition.copy().hasOpenTransaction();
         Optional<CopyHistory.Seal> promotion = partition.copy().promotion();
         synchronized (this) {

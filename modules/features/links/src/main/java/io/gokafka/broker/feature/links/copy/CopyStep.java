@@ -4,17 +4,17 @@ import io.gokafka.broker.partition.state.CopyNote;
 import io.gokafka.broker.partition.write.CopiedBatch;
 import io.gokafka.broker.partition.write.CopySession;
 
-/** One change to the log of a copy. */
+/** One change to a mirror partition's log. */
 sealed interface CopyStep {
-    /** Makes the change. */
+    /** Applies the change. */
     void applyTo(CopySession session) throws InterruptedException;
 
-    /** The bytes of the source that the step holds. */
+    /** The number of source bytes that the step holds. */
     default int bytes() {
         return 0;
     }
 
-    /** Appends a batch of the source. */
+    /** Appends a batch from the source. */
     record Append(CopiedBatch batch) implements CopyStep {
         @Override
         public void applyTo(CopySession session) {
@@ -43,7 +43,7 @@ sealed interface CopyStep {
         }
     }
 
-    /** Moves the log's start. */
+    /** Advances the log start offset. */
     record StartAt(long offset) implements CopyStep {
         @Override
         public void applyTo(CopySession session) throws InterruptedException {

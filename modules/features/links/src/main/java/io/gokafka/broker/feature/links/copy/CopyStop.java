@@ -3,24 +3,24 @@ package io.gokafka.broker.feature.links.copy;
 import java.util.OptionalLong;
 
 /**
- * Why a partition copies nothing more until an operator acts. What was copied stays as it is.
+ * Why a partition has stopped mirroring until an operator acts. What was already copied is kept.
  *
- * @param kind the cause, for programs
- * @param message what has happened, and what to do
- * @param gapEnd the offset below which an operator can accept missing records; empty when no accepted gap helps
+ * @param kind the machine-readable cause
+ * @param message what happened and what to do
+ * @param gapEnd the offset below which an operator can accept missing records; empty if accepting a gap would not help
  */
 public record CopyStop(Kind kind, String message, OptionalLong gapEnd) {
     /** The causes. */
     public enum Kind {
         /** The source has lost records that were copied. */
         SOURCE_LOST_RECORDS,
-        /** The source's topic was deleted, and another one has its name. */
+        /** The source topic was deleted and re-created. */
         SOURCE_RECREATED,
-        /** The source has deleted records before they were copied. */
+        /** The source deleted records before they were copied. */
         GAP,
         /** The source's compaction may have removed tombstones or markers before they were copied. */
         BEHIND_COMPACTION,
-        /** A batch is damaged, too large, or of a format before v2. */
+        /** A batch is corrupt, too large, or in a format older than v2. */
         BAD_BATCH,
         /** The consensus plugin cannot append at a given offset. */
         UNSUPPORTED

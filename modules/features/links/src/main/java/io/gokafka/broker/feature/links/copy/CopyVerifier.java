@@ -31,15 +31,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a part of a copy and of its source, and has both compared. One comparison runs at a time, to bound the memory.
- *
- * <p>Threading: safe for use by several threads.
+ * Reads a range from a mirror partition and from its source, and compares them. One comparison runs at a time, to limit memory use.
+ * Thread-safe.
  */
 final class CopyVerifier {
     private static final int READ_BYTES = 4 << 20;
     private static final Duration FETCH_WAIT = Duration.ofMillis(100);
 
-    /** A step ends after this time, when it has compared something. */
+    /** A step ends after this long, provided that it has compared something. */
     private static final Duration STEP = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -73,7 +72,10 @@ final class CopyVerifier {
         }
     }
 
-    /** A step that fails or differs may have met a former leader. After a question for the bounds, the source knows a broker with current metadata. */
+    /**
+     * A step that fails or finds a difference may have reached a former leader. Requesting the bounds makes the source connection find a
+     * broker with current metadata.
+     */
     private static CopyComparison confirmed(Source source, TopicPartition partition, Supplier<CopyComparison> step) {
         try {
             CopyComparison result = step.get();
@@ -81,7 +83,7 @@ final class CopyVerifier {
                 return result;
             }
         } catch (SourceException.NoAnswer _) {
-            // The second step tells the failure if it lasts.
+            // The second step reports the failure if it persists.
         }
         if (source.logs().bounds(List.of(partition)).get(partition)
                 instanceof Outcome.Failed<SourceLogs.Bounds>(SourceException.NoAnswer silence)) {
@@ -96,7 +98,7 @@ final class CopyVerifier {
         private final UUID sourceTopic;
         private final BatchComparison comparison;
 
-        /** Read before the source is asked, so the source has had all offsets below. */
+        /** Read before querying the source, so the source has had every offset below it. */
         private final long end;
 
         private long offset;
@@ -176,7 +178,7 @@ final class CopyVerifier {
             }
         }
 
-        /** Read piece by piece: the source may have compacted much of what the copy still has. */
+        /** Reads in chunks, because the source may have compacted away much of what the mirror still has. */
         private Iterator<RecordBatch> batchesHere(long from, long to) {
             return Stream.iterate(
                             readHere(from, to),

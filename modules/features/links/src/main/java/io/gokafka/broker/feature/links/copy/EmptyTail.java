@@ -6,10 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Notices a source that sends no records although its log ends later. The cleaner of older versions of Kafka can remove a log's last batches.
- * Those offsets are never skipped: Kafka gives the same empty answer when a read from tiered storage takes too long.
- *
- * <p>Threading: for one thread.
+ * Detects a source that returns no records although its log ends later. The log cleaner in older Kafka versions can remove a log's last
+ * batches. Those offsets are never skipped, because Kafka returns the same empty response when a tiered storage read is slow. Not
+ * thread-safe.
  */
 final class EmptyTail {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -18,7 +17,7 @@ final class EmptyTail {
     private long emptyFrom = NONE;
     private long sinceMillis;
 
-    /** Takes an answer for an offset, and returns what an operator has to know. */
+    /** Observes the response for an offset, and returns a problem if an operator needs to know. */
     Optional<SourceException> observe(Fetched.Batches answer, long offset, long millis) {
         if (!answer.batches().isEmpty() || answer.end() <= offset) {
             emptyFrom = NONE;

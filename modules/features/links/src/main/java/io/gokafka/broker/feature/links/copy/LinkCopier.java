@@ -22,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches for all partitions of one link that this broker leads, on one virtual thread. The source's reader shares its requests among the
- * partitions of each source broker. The next fetch is under way while the last answers are written.
+ * Fetches for all partitions of one link that this broker leads, on a single virtual thread. The source reader combines the partitions on
+ * each source broker into shared requests. The next fetch is in flight while the previous responses are written.
  *
- * <p>Threading: safe for use by several threads. The thread is never interrupted, as it reads logs.
+ * <p>Threading: thread-safe. The thread is never interrupted, because it reads logs.
  */
 final class LinkCopier {
     private static final System.Logger LOG = System.getLogger(LinkCopier.class.getName());
@@ -33,15 +33,15 @@ final class LinkCopier {
 
     private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
-    /** While a partition is left out, a long poll would keep that partition waiting. A promotion wants fresh ends too. */
+    /** While a partition is left out of the fetch, a long poll would keep it waiting. A promotion needs fresh end offsets too. */
     private static final Duration BUSY_WAIT = Duration.ofMillis(25);
 
     /**
-     * What to copy.
+     * What to mirror.
      *
-     * @param partitions each partition's copier with its topic; none while the link is paused
-     * @param bytesPerSecond this broker's share of the link's limit; 0 for no limit
-     * @param links how many links copy on this broker
+     * @param partitions each partition with its topic; empty while the link is paused
+     * @param bytesPerSecond this broker's share of the link's limit; 0 for unlimited
+     * @param links the number of active links on this broker
      */
     record Work(LinkSource source, Map<PartitionCopier, CopySet> partitions, double bytesPerSecond, int links) {}
 
@@ -77,13 +77,13 @@ final class LinkCopier {
         signal.release();
     }
 
-    /** Ends the thread after its present fetch; does not wait for that. */
+    /** Stops the thread after its current fetch, without waiting. */
     void close() {
         isClosed = true;
         wake();
     }
 
-    /** Waits for the end of the thread. */
+    /** Waits for the thread to exit. */
     void join(Duration atMost) throws InterruptedException {
         thread.join(atMost);
     }
@@ -106,7 +106,7 @@ final class LinkCopier {
         }
     }
 
-    /** Returns the nanoseconds to wait. */
+    /** Returns how long to wait, in nanoseconds. */
     private long attempt(Work now) {
         try {
             return round(now);

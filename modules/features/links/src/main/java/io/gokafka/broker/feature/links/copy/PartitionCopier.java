@@ -14,10 +14,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies one partition while this broker leads it: says what to fetch, has the answers planned, and queues the steps. After any failure the
- * copier starts again from the log's end.
+ * Mirrors one partition while this broker leads it: chooses what to fetch, plans the responses and queues the steps. After any failure it
+ * restarts from the log end offset.
  *
- * <p>Threading: for the thread of its {@link LinkCopier}. {@link #status} and {@link #partition} are for any thread.
+ * <p>Threading: used by the thread of its {@link LinkCopier}. {@link #status} and {@link #partition} are thread-safe.
  */
 final class PartitionCopier implements StepQueue.Listener {
     private static final System.Logger LOG = System.getLogger(PartitionCopier.class.getName());
@@ -33,13 +33,13 @@ final class PartitionCopier implements StepQueue.Listener {
     private final EmptyTail emptyTail = new EmptyTail();
     private @Nullable Attempt attempt;
 
-    /** When the open question was first put. The reader may give the answer in a later call. */
+    /** When the outstanding request was first sent. The reader may return its response in a later call. */
     private @Nullable Asked asked;
 
     private int resumes;
     private long acceptedBelow;
 
-    /** @param wake is run when memory was freed */
+    /** @param wake runs when memory is freed */
     PartitionCopier(TopicLog partition, CopyServices services, Runnable wake) {
         this.partition = partition;
         this.services = services;
@@ -55,7 +55,7 @@ final class PartitionCopier implements StepQueue.Listener {
         return status;
     }
 
-    /** What to fetch now; empty while the partition is stopped, backs off, or has enough to write. */
+    /** What to fetch now; empty while the partition is stopped, backing off, or has enough to write. */
     Optional<SourceReader.Position> wanted(CopySet copy) {
         obey(copy);
         if (status.isStopped() || status.isBackingOff()) {
@@ -73,7 +73,7 @@ final class PartitionCopier implements StepQueue.Listener {
         return Optional.of(attempt.planner().position(copy.sourceTopic().orElse(SourceTopics.NO_ID)));
     }
 
-    /** Whether the partition will want to fetch in a moment, although it does not now. */
+    /** Whether the partition does not want to fetch now, but soon will. */
     boolean isBusy() {
         return !status.isStopped() && !status.isBackingOff();
     }
@@ -109,10 +109,10 @@ final class PartitionCopier implements StepQueue.Listener {
     }
 
     /**
-     * Takes the answer to what was last {@linkplain #wanted wanted}. Returns the bytes of the answer's batches.
+     * Processes the response to the last {@linkplain #wanted wanted} position, and returns the size of its batches in bytes.
      *
-     * @param hadRoom whether no partition's batches have used up the bytes of the fetch
-     * @param pass what the answer's records wait for
+     * @param hadRoom whether the fetch's byte limit was not used up by other partitions
+     * @param pass what the response's records must wait for
      */
     long take(Fetched answer, boolean hadRoom, RecordGate.Pass pass) {
         Attempt current = attempt;
@@ -165,7 +165,7 @@ final class PartitionCopier implements StepQueue.Listener {
         LOG.log(Level.WARNING, "Stopped copying {0}: {1}", partition.name(), why.message());
     }
 
-    /** Drops what is not proposed yet. A later {@link #wanted} starts from the log's end. */
+    /** Drops whatever has not been proposed yet. The next {@link #wanted} starts from the log end offset. */
     void end() {
         if (attempt != null) {
             attempt.queue().close();
@@ -179,7 +179,7 @@ final class PartitionCopier implements StepQueue.Listener {
         status.succeeded(bytes);
     }
 
-    /** The steps before a stop may be the ones that failed. The next attempt writes them, and comes to the stop again. */
+    /** The steps before a stop may be the ones that failed. The next attempt writes them and reaches the stop again. */
     @Override
     public void failed(Throwable why) {
         status.resumeAfter(why);

@@ -8,17 +8,16 @@ import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Promotes partitions, each on a virtual thread of its own, so that many partitions take the time of one.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** Promotes partitions concurrently, each on its own virtual thread. Thread-safe. */
 final class Promotions {
     private static final System.Logger LOG = System.getLogger(Promotions.class.getName());
 
     private final Set<TopicLog> underWay = ConcurrentHashMap.newKeySet();
 
-    /** Begins to promote a partition that this broker leads, unless that is under way. The caller asks again while the partition is read-only. */
+    /**
+     * Starts promoting a partition that this broker leads, unless that is already in progress. The caller repeats this while the partition
+     * is read-only.
+     */
     void promote(TopicLog partition, CopyStatus status) {
         if (underWay.add(partition)) {
             Thread.ofVirtual().name("promote-" + partition.name()).start(() -> run(partition, status));

@@ -5,9 +5,7 @@ import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 
 /**
- * Holds fetched records back until this cluster has what a reader needs for them. One gate serves one link on one broker.
- *
- * <p>Threading: safe for use by several threads.
+ * Holds back fetched records until this cluster has what consumers need to read them. There is one gate per link and broker. Thread-safe.
  */
 public interface RecordGate {
     /** Holds nothing back. */
@@ -15,10 +13,10 @@ public interface RecordGate {
 
     /** What the records of one fetch wait for. */
     interface Pass {
-        /** Blocks. Throws {@link RequestException} or {@link SourceException} when the records must be fetched again later. */
+        /** Blocks. Throws {@link RequestException} or {@link SourceException} if the records must be fetched again later. */
         void await() throws InterruptedException;
     }
 
-    /** Says that a fetch from the source has just been answered. Does not block. */
+    /** Call when the source has just responded to a fetch. Does not block. */
     Pass fetched(Source source);
 }

@@ -16,26 +16,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the steps of one {@link CopySession} in their order, on a virtual thread that runs while there are steps. So a partition that cannot
- * append holds up neither the link's fetches nor other partitions. Batches do not wait for the commit of the batches before them.
- *
- * <p>Threading: safe for use by several threads.
+ * Applies the steps of one {@link CopySession} in order, on a virtual thread that runs while there are any. A partition that cannot append
+ * therefore blocks neither the link's fetches nor other partitions. Batches do not wait for earlier ones to commit. Thread-safe.
  */
 final class StepQueue {
     private static final System.Logger LOG = System.getLogger(StepQueue.class.getName());
 
-    /** The objects of a step and of its proposal. */
+    /** The heap overhead of a step and its proposal. */
     private static final int BYTES_OF_A_STEP = 400;
 
-    /** Is told what became of the steps. Called on any thread; must not block. */
+    /** Receives the outcomes of steps. Called on any thread; must not block. */
     interface Listener {
-        /** Steps with so many bytes of the source are committed. */
+        /** Steps holding this many source bytes were committed. */
         void committed(long bytes);
 
-        /** A step has failed, and the session is closed. Called at most once. */
+        /** A step failed, and the session is closed. Called at most once. */
         void failed(Throwable why);
 
-        /** The queue holds less memory than before. */
+        /** The queue has released memory. */
         void freed();
     }
 
@@ -55,7 +53,7 @@ final class StepQueue {
         this.listener = listener;
     }
 
-    /** Whether more steps can succeed. */
+    /** Whether further steps can succeed. */
     boolean isOpen() {
         return session.isOpen();
     }
@@ -69,7 +67,7 @@ final class StepQueue {
         return held.get() == 0;
     }
 
-    /** The steps are applied once their pass lets them. */
+    /** The steps are applied once {@code pass} allows it. */
     void add(List<CopyStep> steps, RecordGate.Pass pass) {
         if (steps.isEmpty()) {
             return;
@@ -82,7 +80,7 @@ final class StepQueue {
         }
     }
 
-    /** Returns whether a thread has to be started. */
+    /** Returns whether a thread must be started. */
     private synchronized boolean enqueue(Steps steps) {
         waiting.addLast(steps);
         boolean wasRunning = isRunning;
@@ -131,7 +129,7 @@ final class StepQueue {
         listener.freed();
     }
 
-    /** Drops the steps that were not proposed yet. */
+    /** Drops the steps that have not been proposed yet. */
     void close() {
         hasEnded.set(true);
         session.close();

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.links.copy;
 
 import java.util.OptionalLong;
 
-/** The texts of the stops. */
+/** Creates stops with their messages. */
 final class Stops {
     private static final String COPY_ANEW = "delete the mirror topic so that the link copies it again";
     private static final String KEEP_OR_COPY_ANEW =
@@ -44,7 +44,7 @@ final class Stops {
                 OptionalLong.of(sourceEnd));
     }
 
-    /** Adds whether the operator can accept the loss. A transaction whose marker is gone would end with its producer's next marker. */
+    /** Adds whether the operator can accept the loss. A transaction whose marker is gone would be ended by its producer's next marker. */
     static CopyStop withChoice(CopyStop stop, boolean hasOpenTransaction) {
         if (stop.kind() != CopyStop.Kind.BEHIND_COMPACTION) {
             return stop;

@@ -1,7 +1,7 @@
 /**
- * Copies the records of a link's topics. Each partition is copied by its leader, which reads the source as a consumer does. The end of the
- * partition's log is the position, so a new leader goes on without any handover. {@link io.gokafka.broker.feature.links.copy.PartitionCopies} is
- * what the rest of the feature sees.
+ * Mirrors the records of a link's topics. Each partition's leader reads from the source like a consumer. Its position is the log end
+ * offset, so a new leader continues without any handover. The rest of the feature uses only {@link
+ * io.gokafka.broker.feature.links.copy.PartitionCopies}.
  */
 @NullMarked
 package io.gokafka.broker.feature.links.copy;

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 
-/** A record of links in the cluster's metadata. */
+/** A metadata record of the links feature. */
 public sealed interface LinkRecord extends ClusterRecord.OfFeature {
     @Override
     default MetadataPart.Kind writeTo(DataOutputStream out) throws IOException {
@@ -16,19 +16,19 @@ public sealed interface LinkRecord extends ClusterRecord.OfFeature {
     }
 
     /**
-     * A link exists, and is like this from now on.
+     * Creates or replaces a link.
      *
-     * @param id unique for ever
-     * @param isPaused whether nothing is read from the source
-     * @param bytesPerSecond the most that all brokers together read from the source; 0 for no limit
+     * @param id never reused
+     * @param isPaused whether reading from the source is suspended
+     * @param bytesPerSecond the limit for all brokers combined; 0 for unlimited
      */
     record LinkSet(UUID id, String name, LinkSource source, LinkScope scope, boolean isPaused, long bytesPerSecond)
             implements LinkRecord {}
 
     /**
-     * A link remembers what it has copied, and forgets what it has deleted.
+     * Adds marks for what a link copied, and removes those for what it deleted.
      *
-     * @param kind the kind of state that the marks stand for
+     * @param kind the kind of state that the marks refer to
      */
     record MarksChanged(UUID link, String kind, List<String> added, List<String> removed) implements LinkRecord {
         public MarksChanged {

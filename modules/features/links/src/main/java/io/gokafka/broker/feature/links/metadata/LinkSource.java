@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The cluster that a link reads.
+ * The cluster that a link reads from.
  *
- * @param provider the name of the plugin that reads the source
- * @param addresses where the source's brokers are first contacted
- * @param settings what else the plugin needs to connect; never a secret
- * @param clusterId the id that the source had when the link was created
+ * @param provider the name of the source plugin
+ * @param addresses the source's bootstrap addresses
+ * @param settings whatever else the plugin needs to connect; never a secret
+ * @param clusterId the source's ID when the link was created
  */
 public record LinkSource(String provider, List<HostPort> addresses, Map<String, String> settings, String clusterId) {
     public LinkSource {

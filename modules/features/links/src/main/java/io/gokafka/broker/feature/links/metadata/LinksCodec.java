@@ -21,11 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The values of the {@link LinkRecord}s: the fields in order, and a size before each list. */
+/** Encodes {@link LinkRecord}s: the fields in order, with a length before each list. */
 final class LinksCodec {
     private static final Kind LINK_SET = new Kind(32, 1, FeatureLevel.BASE);
     private static final Kind MARKS_CHANGED = new Kind(37, 1, FeatureLevel.BASE);
-    /** For a link that skips schemas, or overwrites. */
+    /** A link that skips schemas or overwrites. */
     private static final Kind LINK_SET_V2 = new Kind(32, 2, FeatureLevel.BASE);
 
     static final Map<Kind, MetadataPart.Reader> READERS = Map.of(

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the cluster's metadata says of links. {@link ClusterImage#copies} has their topics. Immutable.
+ * The links in the cluster metadata. Their topics are in {@link ClusterImage#copies}. Immutable.
  *
- * @param links by their names, sorted
- * @param marks what the links have copied beside topics, by the link's id and the kind of state
+ * @param links sorted by name
+ * @param marks what the links have copied apart from topics, by link ID and kind of state
  */
 public record LinksImage(Map<String, LinkSet> links, Map<UUID, Map<String, Set<String>>> marks) {
-    /** Of a cluster without links. */
+    /** The state of a cluster without links. */
     public static final LinksImage EMPTY = new LinksImage(Map.of(), Map.of());
 
-    /** The links in an image; cheap. */
+    /** The links in a cluster image. Cheap. */
     public static LinksImage of(ClusterImage image) {
         return image.part(LinksImage.class).orElse(EMPTY);
     }
@@ -27,12 +27,12 @@ public record LinksImage(Map<String, LinkSet> links, Map<UUID, Map<String, Set<S
         return marks.getOrDefault(link, Map.of()).getOrDefault(kind, Set.of());
     }
 
-    /** A link by its name. */
+    /** Looks up a link by name. */
     public Optional<LinkSet> link(String name) {
         return Optional.ofNullable(links.get(name));
     }
 
-    /** A link by its id. */
+    /** Looks up a link by ID. */
     public Optional<LinkSet> link(UUID id) {
         return links.values().stream().filter(link -> link.id().equals(id)).findFirst();
     }

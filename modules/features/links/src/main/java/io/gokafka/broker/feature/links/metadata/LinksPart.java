@@ -5,7 +5,7 @@ import io.gokafka.broker.metadata.MetadataPart;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The links' part of the cluster's metadata. A link owns the copies of its source's topics. */
+/** Link state in the cluster metadata. A link owns its mirror topics. */
 public final class LinksPart implements MetadataPart {
     @Override
     public Optional<State> newState() {

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The links in the cluster's metadata. For the metadata's thread. */
+/** The mutable link state, used only on the metadata thread. */
 final class LinksState implements MetadataPart.State {
     private final TreeMap<String, LinkSet> links = new TreeMap<>();
 
-    /** The inner maps and their sets are replaced, and never changed: images share them. */
+    /** The inner maps and sets are replaced rather than modified, because images share them. */
     private final Map<UUID, Map<String, Set<String>>> marks = new TreeMap<>();
 
     private @Nullable LinksImage published;

@@ -1,4 +1,4 @@
-/** The links in the cluster's metadata: their records, and the state that the records lead to. */
+/** The metadata records of links, and the state that they build. */
 @NullMarked
 package io.gokafka.broker.feature.links.metadata;
 

@@ -32,16 +32,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Opens the sources of links on one broker.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** Opens link sources on one broker. Thread-safe. */
 public final class LinkSources {
     private static final System.Logger LOG = System.getLogger(LinkSources.class.getName());
     private static final String ID = "id";
 
-    /** Says in the metadata that the stored settings name a registry. */
+    /** Flags in the metadata that the stored settings include a registry. */
     private static final String REGISTRY = "registry";
 
     private static final Duration LOOK = Duration.ofSeconds(5);
@@ -63,7 +59,7 @@ public final class LinkSources {
         this.clock = clock;
     }
 
-    /** Adds the rights of the requests by which brokers exchange settings. */
+    /** Adds the permission rules for the requests with which brokers exchange settings. */
     public static void addRules(FeatureRules rules) {
         rules.add(
                 ShareSourceSettings.class, (request, who) -> who.mustBeBroker().ask(request));
@@ -71,14 +67,14 @@ public final class LinkSources {
                 AskForSourceSettings.class, (request, who) -> who.mustBeBroker().ask(request));
     }
 
-    /** Adds the handlers of those requests, and the job that gets missing settings and deletes unused ones. */
+    /** Adds the handlers for those requests, and the job that fetches missing settings and deletes unused ones. */
     public static LinkSources install(FeatureContext context) {
         LocalResources resources = context.find(LocalResources.class).orElseThrow();
         LinkSources sources = new LinkSources(context.kernel(), resources, BrokerClock.steady());
         context.requests().addBlocking(ShareSourceSettings.class, sources.exchange::receive);
         context.requests().addBlocking(AskForSourceSettings.class, sources.exchange::supply);
         context.addJob(sources.job);
-        // The job must see each link, or the settings of a link that is deleted soon would stay for the grace period.
+        // The job must see every link, or the settings of a short-lived one would linger for the grace period.
         context.kernel().metadata().onChange(image -> {
             if (!LinksImage.of(image).links().isEmpty()) {
                 sources.job.wake();
@@ -88,9 +84,9 @@ public final class LinkSources {
     }
 
     /**
-     * Opens a source that no link has yet. The caller closes the source.
+     * Opens a source that no link uses yet. The caller closes it.
      *
-     * @throws ConfigException when the plugin is missing, or refuses a setting
+     * @throws ConfigException if the plugin is missing or rejects a setting
      */
     public Source open(List<HostPort> addresses, SourceSettings settings) {
         if (addresses.isEmpty()) {
@@ -107,7 +103,7 @@ public final class LinkSources {
         return open(settings.plugin(), addresses, settings);
     }
 
-    /** The settings of the registry are no business of the plugin. */
+    /** The registry's settings are not passed to the plugin. */
     private Source open(String plugin, List<HostPort> addresses, SourceSettings settings) {
         Optional<RestRegistry> registry = RestRegistry.of(ofRegistry(settings.values(), true));
         Source cluster =
@@ -123,9 +119,10 @@ public final class LinkSources {
     }
 
     /**
-     * Fills in the half of a change that the operator has left out: the cluster, or its registry. A login never goes to another address.
+     * Fills in whichever half of a change the operator omitted, the cluster or its registry. Credentials are never sent to a different
+     * address.
      *
-     * @throws SourceException.NoAnswer when the change needs the link's settings, and this broker lacks them
+     * @throws SourceException.NoAnswer if the change needs the link's settings and this broker does not have them
      */
     public SourceContact completed(SourceContact change, LinkSource old) {
         boolean namesRegistry = change.settings().containsKey(SourceContact.REGISTRY_URL);
@@ -142,9 +139,9 @@ public final class LinkSources {
     }
 
     /**
-     * Opens the source of a link. The caller closes the source.
+     * Opens a link's source. The caller closes it.
      *
-     * @throws SourceException.NoAnswer while this broker lacks the link's settings or its plugin
+     * @throws SourceException.NoAnswer if this broker does not have the link's settings or plugin
      */
     public Source open(LinkSource source) {
         SourceSettings settings = idOf(source).map(this::stored).orElse(SourceSettings.NONE);
@@ -159,9 +156,9 @@ public final class LinkSources {
     /**
      * Stores settings durably on a majority of the brokers. Call it before proposing the link's record.
      *
-     * @param settings checked by {@link #open(List, SourceSettings)}
-     * @return what the record says of the source; holds no secret
-     * @throws RequestException when no majority has stored the settings
+     * @param settings validated by {@link #open(List, SourceSettings)}
+     * @return the source as the record describes it, without secrets
+     * @throws RequestException if no majority stored the settings
      */
     public LinkSource store(List<HostPort> addresses, SourceSettings settings, String clusterId)
             throws InterruptedException {

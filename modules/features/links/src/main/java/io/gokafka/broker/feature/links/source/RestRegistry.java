@@ -27,11 +27,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The schema registry beside a link's source. The methods block, and throw {@link SourceException}.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** The separate schema registry of a link's source. Thread-safe; the methods block and throw {@link SourceException}. */
 public final class RestRegistry implements AutoCloseable {
     private static final String PASSWORD = "basic.auth.user.info";
     private static final String TOKEN = "bearer.auth.token";
@@ -42,7 +38,7 @@ public final class RestRegistry implements AutoCloseable {
     private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--registry", "--registry-config");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** So many ids around the highest listed one are asked for: they may have been registered during the reading. */
+    /** This many IDs around the highest listed one are probed, since they may have been registered during the read. */
     private static final int NEAR = 8;
 
     private final String url;
@@ -55,7 +51,7 @@ public final class RestRegistry implements AutoCloseable {
         this.login = login;
     }
 
-    /** The registry that some settings name. Throws {@link ConfigException}, which quotes no secret. */
+    /** The registry that these settings specify, if any. Throws {@link ConfigException}, without quoting secrets. */
     static Optional<RestRegistry> of(Map<String, String> prefixed) {
         Map<String, String> settings = new TreeMap<>();
         prefixed.forEach((name, value) -> settings.put(name.substring(SourceContact.REGISTRY_PREFIX.length()), value));
@@ -104,7 +100,7 @@ public final class RestRegistry implements AutoCloseable {
         return header.map(value -> () -> value);
     }
 
-    /** Fails unless the registry answers, and takes the login. */
+    /** Fails unless the registry responds and accepts the login. */
     public void check() {
         var _ = ask(open -> {
             open.check();
@@ -112,7 +108,7 @@ public final class RestRegistry implements AutoCloseable {
         });
     }
 
-    /** All that the registry has. The revision is an id up to which the reading has all schemas that it was given. */
+    /** Reads the whole registry. The revision is the ID up to which the result has every schema that the login may see. */
     public RegistryContent read() {
         return ask(open -> {
             OtherRegistry read = read(open);
@@ -150,14 +146,14 @@ public final class RestRegistry implements AutoCloseable {
         return read.versions().stream().map(OtherRegistry.Version::id).collect(Collectors.toSet());
     }
 
-    /** Registries count their ids, and a permanent deletion leaves a gap. An id far out of that order is found by the next whole reading. */
+    /** Registries assign IDs sequentially, and permanent deletions leave gaps. An ID far out of sequence is found by the next full read. */
     boolean hasNoIdAfter(String revision) {
         return revision.matches("\\d{1,9}")
                 && ask(open -> IntStream.rangeClosed(1, NEAR)
                         .noneMatch(ahead -> has(open, Integer.parseInt(revision) + ahead)));
     }
 
-    /** Some registries refuse an unknown id, because no subject of that id is allowed. */
+    /** Some registries deny access to an unknown ID, because it belongs to no permitted subject. */
     private static boolean has(RegistryHttp open, int id) {
         try {
             return open.hasId(id);
@@ -181,7 +177,7 @@ public final class RestRegistry implements AutoCloseable {
         }
     }
 
-    /** An HTTP client has threads, and most users of a source never ask its registry. */
+    /** Connects lazily, because an HTTP client has threads and most users of a source never query its registry. */
     private synchronized RegistryHttp connect() {
         if (isClosed) {
             throw new SourceException.NoAnswer("the connection to the registry was closed by this broker");

@@ -19,11 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Moves the settings of sources between brokers.
- *
- * <p>Threading: safe for use by several threads; blocks.
- */
+/** Distributes source settings among brokers. Thread-safe; blocks. */
 final class SettingsExchange {
     private static final System.Logger LOG = System.getLogger(SettingsExchange.class.getName());
     private static final Duration ONE_TRY = Duration.ofSeconds(3);
@@ -36,7 +32,7 @@ final class SettingsExchange {
         this.files = files;
     }
 
-    /** Stores settings on all brokers that answer; throws {@link RequestException} unless a majority has them on disk. */
+    /** Stores settings on all responding brokers, and throws {@link RequestException} unless a majority has them on disk. */
     void spread(UUID id, SourceSettings settings) throws InterruptedException {
         write(id, settings);
         List<BrokerId> others = others();
@@ -54,7 +50,7 @@ final class SettingsExchange {
         }
     }
 
-    /** Asks the other brokers until one has sent the settings. */
+    /** Asks the other brokers until one sends the settings. */
     void obtain(UUID id) throws InterruptedException, IOException {
         for (BrokerId broker : others()) {
             if (send(broker, new AskForSourceSettings(id, kernel.self()), ONE_TRY.multipliedBy(2))

@@ -24,11 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/**
- * The settings of sources on this broker's disk, one file for each id. The first line of a file is the checksum of the other lines.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** Stores source settings on this broker's disk, one file per ID. A file's first line is the checksum of the rest. Thread-safe. */
 final class SettingsFiles {
     static final String FOLDER = "link-secrets";
     private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
@@ -60,7 +56,7 @@ final class SettingsFiles {
         }
     }
 
-    /** Empty when the file is missing or damaged. */
+    /** Empty if the file is missing or corrupt. */
     Optional<SourceSettings> read(UUID id) throws IOException {
         String text;
         try {
@@ -79,7 +75,7 @@ final class SettingsFiles {
         return Optional.of(new SourceSettings(values));
     }
 
-    /** The ids of all files, including those of writes that a crash has cut short. */
+    /** The IDs of all files, including those left by writes that a crash interrupted. */
     Set<UUID> ids() throws IOException {
         if (!Files.isDirectory(folder)) {
             return Set.of();

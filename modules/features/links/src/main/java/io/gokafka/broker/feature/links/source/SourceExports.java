@@ -8,11 +8,11 @@ import io.gokafka.broker.transfer.PortableState;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Reads what a source that is a gokafka exports. The methods block, and throw {@link SourceException}. */
+/** Reads what a gokafka source exports. The methods block and throw {@link SourceException}. */
 public final class SourceExports {
     private SourceExports() {}
 
-    /** A part of a feature's state; empty from a source that exports no such state. */
+    /** A part of a feature's state; empty if the source does not export it. */
     public static <S> Optional<S> read(Source source, PortableState<S> state, String part) throws InterruptedException {
         Optional<byte[]> first = source.export(state.kind(), part);
         if (first.isEmpty()) {
@@ -41,9 +41,9 @@ public final class SourceExports {
     }
 
     /**
-     * Whether the source's registry has no schema that a reading lacks. One small request.
+     * Whether an earlier read has all of the source registry's schemas. Takes one small request.
      *
-     * @param revision that of the reading; empty when no registry was read
+     * @param revision the revision of that read; empty if no registry was read
      */
     public static boolean hasSchemasOf(Source source, Optional<String> revision) {
         return source instanceof SourceWithRegistry named

@@ -7,7 +7,7 @@ import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceTopics;
 import java.util.Optional;
 
-/** A source, and the schema registry beside it that the link names by a URL. Safe for use by several threads. */
+/** A source together with the separate schema registry that the link specifies by URL. Thread-safe. */
 public record SourceWithRegistry(Source cluster, RestRegistry registry) implements Source {
     @Override
     public SourceLogs logs() {

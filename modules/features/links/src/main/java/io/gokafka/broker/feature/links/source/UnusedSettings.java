@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Decides which stored settings to delete. Threading: for one thread. */
+/** Decides which stored settings to delete. Not thread-safe. */
 final class UnusedSettings {
-    /** Settings are stored before the record that names them is proposed. */
+    /** Settings are stored before the record that refers to them is proposed. */
     static final Duration GRACE = Duration.ofMinutes(10);
 
     private final Map<UUID, Instant> deleteAt = new HashMap<>();
 
-    /** Notes that a link has named these settings, now or earlier. */
+    /** Records that a link refers, or once referred, to these settings. */
     void noteNamed(Set<UUID> named) {
         named.forEach(id -> deleteAt.put(id, Instant.MIN));
     }
 
-    /** The stored settings that a link has named and names no longer, and those that no link has named for {@link #GRACE}. */
+    /** The stored settings that a link has stopped referring to, and those that no link has referred to for {@link #GRACE}. */
     Set<UUID> find(Set<UUID> stored, Set<UUID> named, Instant now) {
         noteNamed(named);
         deleteAt.keySet().retainAll(stored);

@@ -28,10 +28,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Finds a reader's chunk through the index and the footer, which are cached as the chunks are. Safe for use by several threads. */
+/** Locates a reader's chunk through the index and footer, which are cached like chunks. Thread-safe. */
 public final class CachedReads implements TieredReads {
 
-    /** A parsed footer or index takes about this many times its stored bytes. */
+    /** A parsed footer or index takes about this many times its stored size. */
     private static final int PARSED = 5;
 
     private static final int WRITES_WITHOUT_COPY = 4;
@@ -43,7 +43,7 @@ public final class CachedReads implements TieredReads {
 
     private record Index(List<TieredObject> objects) {}
 
-    /** An object with batches, and its footer. */
+    /** A data object and its footer. */
     private record Found(TieredObject object, Footer footer) {}
 
     private final class LeasedChunk implements Chunk {
@@ -117,7 +117,7 @@ public final class CachedReads implements TieredReads {
     private final ChunkWrites writes = new ChunkWrites(WRITES_WITHOUT_COPY);
     private final ReaderPaces paces = new ReaderPaces(System::nanoTime);
 
-    /** Takes its memory from the account of the heap. */
+    /** Draws its memory from the broker's heap budget. */
     public CachedReads(TierStore store, Problems problems) {
         this(
                 store,
@@ -229,13 +229,13 @@ public final class CachedReads implements TieredReads {
                 var _ = cache.ahead(batchesOf(log, object, chunk));
             }
             chunks += Math.max(1, next.size());
-            if (chunks >= 2 * wanted) { // footers come earlier than their chunks
+            if (chunks >= 2 * wanted) { // footers are read ahead of their chunks
                 return;
             }
         }
     }
 
-    /** The next objects with batches, as far as their indexes are in memory. */
+    /** The next data objects, as far as their indexes are in memory. */
     private List<TieredObject> withBatches(TierLog log, List<TieredObject> objects, long offset, long end) {
         List<TieredObject> next = new ArrayList<>();
         for (TieredObject object : objects) {
@@ -283,7 +283,7 @@ public final class CachedReads implements TieredReads {
         return new Part<>(name, type, bytes + ENTRY_BYTES, name.position() != FOOTER, () -> reported(name, download));
     }
 
-    /** The store's own messages have its URL, which a reader need not know. */
+    /** The store's own error messages contain its URL, which readers should not see. */
     private <T> T reported(Name name, DownloadCache.Download<T> download) throws InterruptedException {
         try {
             T value = download.run();
@@ -303,7 +303,7 @@ public final class CachedReads implements TieredReads {
         }
     }
 
-    /** A fork, and a replica that is behind, list objects that a merge has replaced. A known loss needs no further listing. */
+    /** A fork or a lagging replica may list objects that a merge has replaced. A known loss needs no further listing. */
     private <T> T orFromMerged(TierLog log, DownloadCache.Download<T> download, Function<Upload, T> part)
             throws InterruptedException {
         try {

@@ -7,10 +7,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Writes chunks to clients. A write that blocks keeps its buffer in memory, also after the cache has evicted the chunk. So only a few writes at a
- * time use the chunk itself, and the other writes use a small copy.
- *
- * <p>Threading: safe for use by several threads.
+ * Writes chunks to clients. A blocked write pins its buffer even after the cache has evicted the chunk, so only a few concurrent writes use
+ * the chunk itself and the rest use a small copy. Thread-safe.
  */
 final class ChunkWrites {
     private static final int COPY_BYTES = 64 << 10;
@@ -21,7 +19,7 @@ final class ChunkWrites {
         this.withoutCopy = new Semaphore(maxWithoutCopy);
     }
 
-    /** Returns how many bytes the channel has taken. */
+    /** Returns the number of bytes that the channel accepted. */
     int write(Supplier<ByteBuffer> chunk, int position, int bytes, WritableByteChannel target) throws IOException {
         if (withoutCopy.tryAcquire()) {
             try {

@@ -19,23 +19,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts of objects in memory, and their downloads.
+ * Caches parts of objects in memory, and schedules their downloads.
  *
- * <p>A part stays until its reader has finished the part or is gone. Otherwise readers would evict each other's parts before any part is read.
- * Optional downloads fill at most half of the memory, and read-ahead three quarters. Required downloads begin in their order. A required download that
- * has waited for a second also evicts unread parts, and at last the parts of answers that clients do not read. So slow readers starve nobody.
+ * <p>A part stays until its reader has finished it or gone away. Otherwise readers would evict each other's parts before any was read.
+ * Optional downloads fill at most half of the memory, and read-ahead three quarters. Required downloads start in order. One that has waited
+ * for a second also evicts unread parts, and as a last resort the parts of responses that clients are not reading, so slow readers starve
+ * nobody.
  *
- * <p>Threading: safe for use by several threads; no method waits.
+ * <p>Threading: thread-safe; no method blocks.
  */
 final class DownloadCache {
     private static final int MAX_DOWNLOADS = 32;
     private static final int MAX_DOWNLOADS_AHEAD = 24;
     private static final int MAX_WAITING = 20_000;
 
-    /** A reader that waits for a download asks again within this time. */
+    /** A reader that is waiting for a download asks again within this time. */
     private static final long READER_GONE = Duration.ofSeconds(4).toNanos();
 
-    /** A consumer may work on one answer for this long before its next parts make room for optional downloads. */
+    /** A consumer may spend this long on one response before its next parts make room for optional downloads. */
     private static final long UNREAD_PROTECTED = Duration.ofMinutes(1).toNanos();
 
     private static final long AHEAD_PROTECTED = Duration.ofSeconds(15).toNanos();
@@ -47,7 +48,7 @@ final class DownloadCache {
     private static final long KEPT = Duration.ofSeconds(30).toNanos();
     private static final long RETRY_PAUSE = Duration.ofSeconds(1).toNanos();
 
-    /** Downloads a part; blocks. Fails with {@link RequestException}. */
+    /** Downloads a part. Blocks, and throws {@link RequestException}. */
     interface Download<T> {
         T run() throws InterruptedException;
     }
@@ -55,8 +56,8 @@ final class DownloadCache {
     /**
      * A part of an object.
      *
-     * @param name equal for equal parts
-     * @param bytes of memory
+     * @param name the cache key
+     * @param bytes its size in memory
      * @param hasBatches false for a footer or an index
      */
     record Part<T>(Object name, Class<T> type, long bytes, boolean hasBatches, Download<T> download) {}
@@ -73,9 +74,11 @@ final class DownloadCache {
         final Set<Runnable> wakes = new LinkedHashSet<>();
         State state = State.WAITING;
 
-        @Nullable Object value;
-        /** Stays during the next download, so that each reader learns the reason. */
-        @Nullable RequestException failure;
+        @Nullable
+        Object value;
+        /** Kept during the next download, so that every reader learns the reason. */
+        @Nullable
+        RequestException failure;
 
         long endedAt;
         long askedAt;
@@ -91,7 +94,7 @@ final class DownloadCache {
         }
     }
 
-    /** Keeps a part in memory until {@link #close}, or until the part is unused and its memory is needed. For one thread at a time. */
+    /** Keeps a part in memory until {@link #close}, or until it is unused and its memory is needed. Not thread-safe. */
     final class Lease<T> implements AutoCloseable {
         private final Entry entry;
         private final Class<T> type;
@@ -103,7 +106,7 @@ final class DownloadCache {
             this.type = type;
         }
 
-        /** Empty when the part was evicted. */
+        /** Empty if the part was evicted. */
         Optional<T> value() {
             synchronized (DownloadCache.this) {
                 entry.askedAt = nanos.getAsLong();
@@ -111,7 +114,7 @@ final class DownloadCache {
             }
         }
 
-        /** Lets the part go first when memory is needed. */
+        /** Makes the part the first to be evicted. */
         void finish() {
             finishes = true;
         }
@@ -133,13 +136,13 @@ final class DownloadCache {
     private final Executor threads;
     private final LongSupplier nanos;
 
-    /** The part that was used last comes last. */
+    /** In least recently used order. */
     private final Map<Object, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Set<Entry> waiting = new LinkedHashSet<>();
     private int downloads;
 
-    /** {@code threads} runs each download on another thread. */
+    /** {@code threads} must run each download on another thread. */
     DownloadCache(MemoryBudget memory, Executor threads, LongSupplier nanos) {
         this.memory = memory;
         this.threads = threads;
@@ -147,9 +150,10 @@ final class DownloadCache {
     }
 
     /**
-     * The part, if it is in memory. Otherwise its download begins as far as {@code need} allows, and {@code wake} runs when the caller should ask again.
+     * The part, if it is in memory. Otherwise starts its download if {@code need} allows, and runs {@code wake} when the caller should ask
+     * again.
      *
-     * @throws RequestException of the last download, until a later download succeeds
+     * @throws RequestException from the last download, until a later one succeeds
      */
     synchronized <T> Optional<Lease<T>> get(Part<T> part, TieredReads.Need need, Runnable wake) {
         long now = nanos.getAsLong();
@@ -190,7 +194,7 @@ final class DownloadCache {
         return Optional.empty();
     }
 
-    /** As {@link #get}, for a part that the caller uses at once. */
+    /** Like {@link #get}, for a part that the caller uses immediately. */
     synchronized <T> Optional<T> value(Part<T> part, TieredReads.Need need, Runnable wake) {
         return get(part, need, wake).flatMap(lease -> {
             try (lease) {
@@ -199,7 +203,7 @@ final class DownloadCache {
         });
     }
 
-    /** Lets a part without a lease go first when memory is needed. */
+    /** Makes a part without a lease the first to be evicted. */
     synchronized void finish(Part<?> part) {
         Entry entry = entries.get(part.name());
         if (entry != null) {
@@ -207,7 +211,9 @@ final class DownloadCache {
         }
     }
 
-    /** The part, if it is in memory. Otherwise its download begins if a quarter of the memory stays free for readers that wait. */
+    /**
+     * The part, if it is in memory. Otherwise starts its download, provided that a quarter of the memory stays free for waiting readers.
+     */
     synchronized <T> Optional<T> ahead(Part<T> part) {
         Entry known = entries.get(part.name());
         if (known != null) {
@@ -218,7 +224,7 @@ final class DownloadCache {
         return Optional.empty();
     }
 
-    /** Less than the budget's limit while other budgets fill the pool. */
+    /** Less than the budget's limit while other budgets are filling the pool. */
     private long capacity() {
         return Math.max(0, memory.used() + memory.available());
     }
@@ -264,7 +270,7 @@ final class DownloadCache {
                 || memory.used() == 0;
     }
 
-    /** Batches leave soon by themselves. Only then would footers block the downloads for ever. */
+    /** Batches are soon released anyway, so only in their absence could footers block downloads forever. */
     private boolean holdsNoBatches() {
         return downloads == 0
                 && entries.values().stream().noneMatch(each -> each.part.hasBatches() && each.value != null);
@@ -282,7 +288,7 @@ final class DownloadCache {
         return entry.state == State.LOADED && entry.isAsked && !entry.isFinished ? UNREAD_KEPT : KEPT;
     }
 
-    /** Drops the oldest parts that may go, until some bytes are free. */
+    /** Evicts the oldest eligible parts until this many bytes are free. */
     private boolean makeRoom(long bytes, Predicate<Entry> mayGo) {
         for (Iterator<Entry> oldest = entries.values().iterator(); memory.available() < bytes && oldest.hasNext(); ) {
             Entry entry = oldest.next();
@@ -311,7 +317,7 @@ final class DownloadCache {
         } catch (RequestException e) {
             failure = e;
         } catch (InterruptedException _) {
-            // The broker stops.
+            // The broker is shutting down.
         } finally {
             end(entry, value, failure).forEach(Runnable::run);
         }
@@ -334,7 +340,7 @@ final class DownloadCache {
         return wakes;
     }
 
-    /** Drops what nobody has asked for lately, and begins the downloads that fit then. Call this about once a second. */
+    /** Evicts what nobody has requested recently, and starts the downloads that then fit. Call about once a second. */
     void expire() {
         dropOld().forEach(Runnable::run);
     }
@@ -346,7 +352,7 @@ final class DownloadCache {
             Entry entry = each.next();
             long idle = now - entry.askedAt;
             if (entry.state == State.WAITING && idle > TIMEOUT / 2) {
-                wakes.addAll(entry.wakes); // a reader that still waits asks again, and keeps its place
+                wakes.addAll(entry.wakes); // a reader that is still waiting asks again, and keeps its place
             }
             if (entry.state != State.DOWNLOADING && entry.leases == 0 && idle > keptFor(entry)) {
                 each.remove();

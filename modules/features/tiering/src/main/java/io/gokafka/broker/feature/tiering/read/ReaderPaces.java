@@ -7,13 +7,11 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
- * Decides how far to read ahead. A reader is known by the offset at which its last chunk has ended. A reader gets the chunks that the reader will
- * probably read in the next two seconds, so a reader of many partitions gets few chunks of each.
- *
- * <p>Threading: safe for use by several threads.
+ * Decides how far to read ahead. A reader is identified by the offset at which its last chunk ended, and gets the chunks that it is likely
+ * to read in the next two seconds, so a reader of many partitions gets few chunks of each. Thread-safe.
  */
 final class ReaderPaces {
-    /** With 30 ms for a request, one reader then gets up to 260 MB a second. */
+    /** At 30 ms per request, one reader gets up to 260 MB/s. */
     static final int MAX_CHUNKS_AHEAD = 8;
 
     private static final long HORIZON = Duration.ofSeconds(2).toNanos();
@@ -30,11 +28,11 @@ final class ReaderPaces {
         this.nanos = nanos;
     }
 
-    /** Notes that a reader has finished the chunk with a range of offsets. Returns how many chunks to read ahead. */
+    /** Records that a reader has finished the chunk with this offset range, and returns how many chunks to read ahead. */
     synchronized int finished(TierLog log, long from, long end) {
         long now = nanos.getAsLong();
         Pace before = readers.remove(new Position(log, from));
-        // The count grows in steps, because a slow consumer also fetches quickly until its buffer is full.
+        // The count grows gradually, because even a slow consumer fetches quickly until its buffer is full.
         int chunks = before == null
                 ? 0
                 : Math.clamp(

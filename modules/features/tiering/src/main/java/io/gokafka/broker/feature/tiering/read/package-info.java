@@ -1,4 +1,4 @@
-/** Reads tiered records for the kernel, through a cache. No reader's thread calls the object store. */
+/** Reads tiered records for the kernel, through a cache. Reader threads never call the object store. */
 @NullMarked
 package io.gokafka.broker.feature.tiering.read;
 

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.tiering.store;
 
 import io.gokafka.api.request.TieredObject;
 
-/** A listed object is missing or damaged. The message names the object, and not the store. */
+/** A listed object is missing or damaged. The message names the object, but not the store. */
 public final class BadObjectException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

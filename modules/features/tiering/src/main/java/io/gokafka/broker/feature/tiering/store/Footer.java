@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The end of an object with batches. The footer lets a reader download and verify one chunk of the object.
+ * The end of a data object, which lets a reader download and verify a single chunk.
  *
- * @param aborted the aborted transactions that have a batch in the object, by their first offsets
+ * @param aborted the aborted transactions with a batch in the object, ordered by first offset
  */
 public record Footer(List<Chunk> chunks, List<AbortedRange> aborted) {
     /**
      * Whole batches that are downloaded together.
      *
-     * @param position of the first byte in the object
+     * @param position the chunk's byte position in the object
      * @param end the offset at which the next chunk begins
-     * @param maxTimestamp of the records, without markers
+     * @param maxTimestamp the highest record timestamp, ignoring markers
      */
     public record Chunk(int position, int size, int checksum, long end, long maxTimestamp) {}
 
-    /** The chunk that has an offset, and the chunks after that chunk. */
+    /** The chunk that contains an offset, and all later ones. */
     public List<Chunk> from(long offset) {
         return chunks.stream().dropWhile(chunk -> chunk.end() <= offset).toList();
     }

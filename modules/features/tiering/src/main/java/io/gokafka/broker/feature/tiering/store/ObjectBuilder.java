@@ -8,15 +8,15 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds one object with batches. For one thread. */
+/** Builds one data object. Not thread-safe. */
 public final class ObjectBuilder {
-    /** The batches of an object. Only a single batch may be larger. */
+    /** The maximum size of an object's batches. Only a single batch may exceed it. */
     public static final int MAX_BYTES = 8_000_000;
 
     /** Only objects below this size in bytes are merged. */
     public static final int SMALL_BYTES = 1_000_000;
 
-    /** A chunk fits into one fetch with Kafka's default {@code max.partition.fetch.bytes}. Only a single batch may be larger. */
+    /** A chunk fits in one fetch with Kafka's default {@code max.partition.fetch.bytes}. Only a single batch may exceed it. */
     static final int CHUNK_BYTES = 1_000_000;
 
     private static final int FOOTER_ROOM = 16 << 10;
@@ -28,7 +28,7 @@ public final class ObjectBuilder {
     private long lastEnd;
     private long maxTimestamp = -1;
 
-    /** Begins an empty object. */
+    /** Starts an empty object. */
     public ObjectBuilder() {}
 
     /** Adds the next batch. */
@@ -59,7 +59,7 @@ public final class ObjectBuilder {
         chunkTimestamp = -1;
     }
 
-    /** Ends the object, whose range begins at {@code from}. {@code term} and {@code number} are those of {@link TieredObject}. */
+    /** Finishes the object, whose range starts at {@code from}. See {@link TieredObject} for {@code term} and {@code number}. */
     public Upload finish(TierLog log, long from, PartitionTier.Cut cut, long term, long number) {
         endChunk(cut.end());
         int batchBytes = bytes.position();

@@ -16,12 +16,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A whole, verified object with batches in memory. Pure.
+ * A complete, verified data object in memory. Pure.
  *
- * @param batches must not be moved
+ * @param batches its position must not be changed
  */
 public record ObjectContent(TieredObject object, ByteBuffer batches, List<AbortedRange> aborted) {
-    /** Empty unless the bytes have the hash that the name has. */
+    /** Empty unless the bytes match the hash in the name. */
     static Optional<ObjectContent> parse(TierLog log, ObjectName name, ByteBuffer whole) {
         ObjectFormat.Place place = new ObjectFormat.Place(log, name.from(), name.end(), name.term(), name.number());
         OptionalInt section = ObjectFormat.sectionPosition(whole);
@@ -42,7 +42,7 @@ public record ObjectContent(TieredObject object, ByteBuffer batches, List<Aborte
                 .map(footer -> new ObjectContent(object, batches, footer.aborted()));
     }
 
-    /** One object with the batches of some objects that follow each other. {@code term} and {@code number} are those of {@link TieredObject}. */
+    /** Merges consecutive objects into one. See {@link TieredObject} for {@code term} and {@code number}. */
     public static Upload merge(TierLog log, List<ObjectContent> sources, long term, long number) {
         return build(
                 new ObjectFormat.Place(
@@ -54,7 +54,7 @@ public record ObjectContent(TieredObject object, ByteBuffer batches, List<Aborte
                 sources);
     }
 
-    /** An object that was merged into this object, byte for byte. Empty when this object has other records at those offsets. */
+    /** Rebuilds, byte for byte, an object that was merged into this one. Empty if this object has different records at those offsets. */
     Optional<Upload> extract(TierLog log, TieredObject part) {
         return Optional.of(build(ObjectFormat.Place.of(log, part), List.of(this)))
                 .filter(upload -> upload.object().equals(part));
@@ -73,8 +73,8 @@ public record ObjectContent(TieredObject object, ByteBuffer batches, List<Aborte
                 }
             }
         }
-        // The same choice as for an upload from the log. Without its marker, an aborted transaction would hide its
-        // producer's later records.
+        // Selects as an upload from the log would. Without its marker, an aborted transaction would hide its producer's
+        // later records.
         List<AbortedRange> aborted = sources.stream()
                 .flatMap(source -> source.aborted().stream())
                 .filter(each -> each.firstOffset() < place.end()

@@ -16,13 +16,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
-/** The section at the end of each object, and index objects, which have only that section. Later versions must go on reading these bytes. Pure. */
+/**
+ * Encodes the trailing section of every object, which is all that an index object contains. Later releases must remain able to read these
+ * bytes. Pure.
+ */
 public final class ObjectFormat {
     private static final int MAGIC = 0x474b_544f; // GKTO
     private static final int VERSION = 1;
     private static final int TRAILER_BYTES = 3 * Integer.BYTES;
 
-    /** Which object a section belongs to. The fields are those of {@link TieredObject}. */
+    /** Identifies the object that a section belongs to. See {@link TieredObject} for the fields. */
     record Place(TierLog log, long from, long end, long term, long number) {
         static Place of(TierLog log, TieredObject object) {
             return new Place(log, object.from(), object.end(), object.term(), object.number());
@@ -32,7 +35,7 @@ public final class ObjectFormat {
             return log.place(from, end, term, number);
         }
 
-        /** The same bytes at the same place get the same key, so a repeated upload leaves no second object. */
+        /** The same bytes at the same place get the same key, so a repeated upload leaves no duplicate. */
         Upload upload(ByteBuffer content, long bytes, long maxTimestamp, long maxRecordTimestamp, int objects) {
             int checksum = checksum(content);
             long id = TierLog.idOf(bytes(), content.remaining(), checksum);
@@ -56,7 +59,7 @@ public final class ObjectFormat {
 
     private ObjectFormat() {}
 
-    /** An index of some objects with batches, which follow each other. */
+    /** Builds an index of consecutive data objects. */
     public static Upload index(TierLog log, List<TieredObject> objects, long term, long number) {
         Place place =
                 new Place(log, objects.getFirst().from(), objects.getLast().end(), term, number);
@@ -83,14 +86,14 @@ public final class ObjectFormat {
                 .flip();
     }
 
-    /** Where the section of a whole object begins; empty when the object's end is damaged. */
+    /** Where the trailing section of a complete object starts; empty if the object's end is corrupt. */
     static OptionalInt sectionPosition(ByteBuffer whole) {
         int end = whole.remaining() - TRAILER_BYTES;
         int length = end < 0 ? -1 : whole.slice().getInt(end + Integer.BYTES);
         return length < 0 || length > end ? OptionalInt.empty() : OptionalInt.of(end - length);
     }
 
-    /** Empty when the bytes are damaged, or belong to another object. */
+    /** Empty if the bytes are corrupt or belong to another object. */
     static <T> Optional<T> parse(ByteBuffer section, Place place, Function<ByteReader, T> content) {
         int length = section.remaining() - TRAILER_BYTES;
         ByteBuffer all = section.slice();

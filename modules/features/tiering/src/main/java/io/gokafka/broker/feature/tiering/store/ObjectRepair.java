@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Makes missing objects of one partition again from other objects in the store. An object is uploaded only if it equals the listed object, so the
- * objects of another history do no harm.
+ * Rebuilds a partition's missing objects from other objects in the store. A rebuilt object is uploaded only if it equals the listed one, so
+ * objects from another history do no harm.
  *
- * <p>Threading: safe for use by several threads; the methods block, and hold one object in memory. Errors: {@link ObjectStoreException}.
+ * <p>Threading: thread-safe; the methods block, hold one object in memory, and throw {@link ObjectStoreException}.
  */
 public record ObjectRepair(TierStore store, TierLog log) {
     private static final System.Logger LOG = System.getLogger(ObjectRepair.class.getName());
     private static final int MAX_CANDIDATES = 20_000;
 
-    /** No merged object is larger. An index of objects with larger single batches is not repaired. */
+    /** No merged object is larger. An index whose objects have larger single batches is not repaired. */
     private static final int MAX_OBJECT_BYTES = 2 * ObjectBuilder.MAX_BYTES;
 
     private record Stored(ObjectName name, int size) {
@@ -31,12 +31,12 @@ public record ObjectRepair(TierStore store, TierLog log) {
         }
     }
 
-    /** Whether a leader may merge an object with its neighbours. */
+    /** Whether a leader may merge an object with its neighbors. */
     public static boolean isMergeable(TieredObject object) {
         return !object.isIndex() && object.size() < ObjectBuilder.SMALL_BYTES;
     }
 
-    /** For an object that cannot be read: throws {@code UNAVAILABLE} if the object was merged, and so is not lost.  */
+    /** For an unreadable object: throws {@code UNAVAILABLE} if it was merged, and so is not lost. */
     public void requireNotMerged(TieredObject object) throws InterruptedException {
         if (isMergeable(object) && !list(each -> each.mayHaveReplaced(object)).isEmpty()) {
             throw new RequestException(
@@ -45,7 +45,7 @@ public record ObjectRepair(TierStore store, TierLog log) {
         }
     }
 
-    /** A missing object, made again from the object that has replaced it. Writes nothing. */
+    /** Rebuilds a missing object from the one that replaced it. Writes nothing. */
     public Optional<Upload> fromMerged(TieredObject object) throws InterruptedException {
         for (Stored merged : isMergeable(object) ? list(each -> each.mayHaveReplaced(object)) : List.<Stored>of()) {
             Optional<Upload> part = download(merged).flatMap(whole -> whole.extract(log, object));
@@ -56,7 +56,7 @@ public record ObjectRepair(TierStore store, TierLog log) {
         return Optional.empty();
     }
 
-    /** Uploads the listed objects that were merged and then deleted. A recovery onto a replica that was behind brings such a list back. */
+    /** Uploads the listed objects that were merged and then deleted. A recovery from a lagging replica can bring back such a list. */
     public void restoreMerged(List<TieredObject> listed) throws InterruptedException {
         List<TieredObject> missing = new ArrayList<>(
                 listed.stream().filter(ObjectRepair::isMergeable).toList());
@@ -81,7 +81,7 @@ public record ObjectRepair(TierStore store, TierLog log) {
         }
     }
 
-    /** Uploads an index again, after a download of all of its objects. Returns false when those objects do not give the listed index. */
+    /** Rebuilds and uploads an index, after downloading all of its objects. Returns false if they do not produce the listed index. */
     public boolean restoreIndex(TieredObject index) throws InterruptedException {
         List<Stored> stored = list(each -> each.name().from() >= index.from()
                 && each.name().end() <= index.end()
@@ -89,7 +89,7 @@ public record ObjectRepair(TierStore store, TierLog log) {
         List<TieredObject> objects = new ArrayList<>();
         while (objects.size() < index.objects()) {
             long from = objects.isEmpty() ? index.from() : objects.getLast().end();
-            // Failed uploads and merged objects are older than the object that took their place.
+            // Failed uploads and merged objects are older than the object that replaced them.
             Optional<Stored> latest = stored.stream()
                     .filter(each -> each.name().from() == from)
                     .max(Comparator.comparing(

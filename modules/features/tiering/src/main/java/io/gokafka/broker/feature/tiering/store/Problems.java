@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 /**
  * The latest failure of each kind of work in each partition. A failure is logged at most once a minute, unless its text changes.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class Problems {
     private static final System.Logger LOG = System.getLogger(Problems.class.getName());
 
-    /** A failure that does not come again is forgotten after this time. */
+    /** A failure that does not recur is forgotten after this long. */
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
 
     private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -29,7 +29,7 @@ public final class Problems {
 
     /** The kinds of work, each as the subject of a sentence. */
     public enum Work {
-        /** Uploads, and the upkeep of the list and the disk. */
+        /** Uploads, and maintenance of the list and the disk. */
         UPLOAD("Uploading to tiered storage"),
         /** Downloads for readers. */
         READ("Reading from tiered storage"),
@@ -51,10 +51,10 @@ public final class Problems {
     private final Set<String> logged = new HashSet<>();
     private long loggedSince = System.nanoTime();
 
-    /** Knows no failure. */
+    /** Starts with no failures. */
     public Problems() {}
 
-    /** Notes a failure. {@code part} names what has failed; only the success of that part ends the problem. */
+    /** Records a failure. {@code part} identifies what failed, and only a success of the same part clears it. */
     public synchronized void failed(Work work, TierLog log, String part, String message) {
         String text = Printable.message(message);
         failures.put(new Key(work, log), new Failure(text, part, System.nanoTime()));
@@ -68,13 +68,13 @@ public final class Problems {
         }
     }
 
-    /** Notes a success. */
+    /** Records a success. */
     public synchronized void succeeded(Work work, TierLog log, String part) {
         failures.computeIfPresent(
                 new Key(work, log), (_, failure) -> failure.part().equals(part) ? null : failure);
     }
 
-    /** Why an upload or a read of a partition has failed; empty when they work. */
+    /** Why a partition's uploads or reads are failing, or empty if they work. */
     public synchronized String of(TierLog log) {
         return Stream.of(Work.UPLOAD, Work.READ)
                 .map(work -> failures.get(new Key(work, log)))
@@ -84,13 +84,13 @@ public final class Problems {
                 .orElse("");
     }
 
-    /** Whether a failure is the latest failure of a kind of work in a partition. */
+    /** Whether this is the latest failure of this kind of work in the partition. */
     public synchronized boolean knows(Work work, TierLog log, BadObjectException failure) {
         Failure latest = failures.get(new Key(work, log));
         return latest != null && latest.text().equals(Printable.message(String.valueOf(failure.getMessage())));
     }
 
-    /** One sentence for each kind of work that fails on a broker. */
+    /** One sentence for each kind of work that is failing on a broker. */
     public synchronized List<String> attention(BrokerId broker) {
         forgetOld();
         Map<Work, String> first = new TreeMap<>();

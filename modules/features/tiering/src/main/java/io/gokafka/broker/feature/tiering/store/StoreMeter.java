@@ -10,15 +10,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the calls of the object store, and knows the oldest running call. Safe for use by several threads. */
+/** Counts object store calls, and tracks the oldest one in progress. Thread-safe. */
 public final class StoreMeter {
-    /** The kinds of calls that a store bills. */
+    /** The kinds of call that a store bills for. */
     public enum Kind {
-        /** A read of an object or of a part. */
+        /** A full or ranged read. */
         GET,
         /** An upload. */
         PUT,
-        /** A list of any length. */
+        /** A listing of any length. */
         LIST,
         /** A deletion. */
         DELETE
@@ -34,10 +34,10 @@ public final class StoreMeter {
     private final AtomicLong numbers = new AtomicLong();
     private final ConcurrentSkipListMap<Long, Long> runningSince = new ConcurrentSkipListMap<>();
 
-    /** Has counted nothing. */
+    /** Starts with all counts at zero. */
     public StoreMeter() {}
 
-    /** A list takes long when it has many objects, so a list says nothing about a stall. */
+    /** A listing of many objects is naturally slow, so it does not indicate a stall. */
     <T> T count(Kind kind, Call<T> call) throws InterruptedException {
         long number = numbers.incrementAndGet();
         add(kind, 1);
@@ -54,7 +54,7 @@ public final class StoreMeter {
         }
     }
 
-    /** Counts calls that another feature has made for tiered storage. */
+    /** Counts calls that another feature made on behalf of tiered storage. */
     public void add(Kind kind, int count) {
         calls.computeIfAbsent(kind, _ -> new LongAdder()).add(count);
     }
@@ -66,7 +66,7 @@ public final class StoreMeter {
         return bytes;
     }
 
-    /** The bytes of all downloads so far. */
+    /** The total bytes downloaded. */
     public long downloadedBytes() {
         return downloadedBytes.sum();
     }
@@ -75,17 +75,17 @@ public final class StoreMeter {
         errors.incrementAndGet();
     }
 
-    /** The calls of a kind so far. */
+    /** The total number of calls of this kind. */
     public long calls(Kind kind) {
         return Optional.ofNullable(calls.get(kind)).map(LongAdder::sum).orElse(0L);
     }
 
-    /** The failed calls so far, and the objects that were missing or damaged. */
+    /** The total number of failed calls and of missing or damaged objects. */
     public long errors() {
         return errors.get();
     }
 
-    /** For how long the oldest running call has been waiting. */
+    /** How long the oldest call in progress has been waiting. */
     public Duration maxWait() {
         return Optional.ofNullable(runningSince.firstEntry())
                 .map(oldest -> Duration.ofNanos(System.nanoTime() - oldest.getValue()))

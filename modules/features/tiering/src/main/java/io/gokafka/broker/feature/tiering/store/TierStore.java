@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The tiered objects in the brokers' store. Each read is verified.
+ * Reads and writes tiered objects in the cluster's store, verifying every read.
  *
- * <p>Threading: safe for use by several threads; the methods block. Errors: {@link ObjectStoreException}, and {@link BadObjectException}.
+ * <p>Threading: thread-safe; the methods block and throw {@link ObjectStoreException} or {@link BadObjectException}.
  */
 public record TierStore(SharedStore shared, StoreMeter meter) {
-    /** Damage on the way passes, and damage in the store stays. */
+    /** Rereading tells corruption in transit from corruption in the store. */
     static final int READS = 3;
 
     /** Uploads an object. */
@@ -29,17 +29,17 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
         put(upload.log().keyOf(upload.object()), upload.content());
     }
 
-    /** Puts a small object with a name beside a partition's objects. */
+    /** Writes a small marker object next to a partition's objects. */
     public void mark(TierLog log, String name) throws InterruptedException {
         mark(log, name, StandardCharsets.UTF_8.encode(name + "\n"));
     }
 
-    /** Puts an object with a name and a content beside a partition's objects. */
+    /** Writes a marker object with this content next to a partition's objects. */
     public void mark(TierLog log, String name, ByteBuffer content) throws InterruptedException {
         put(log.prefix() + name, content);
     }
 
-    /** The content of a mark; empty when the store lacks the mark. */
+    /** The content of a marker; empty if the store does not have it. */
     public Optional<ByteBuffer> marked(TierLog log, String name, int maxBytes) throws InterruptedException {
         return meter.count(Kind.GET, () -> shared.objects().read(log.prefix() + name, 0, maxBytes));
     }
@@ -67,7 +67,7 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
         });
     }
 
-    /** The footer of an object with batches. */
+    /** The footer of a data object. */
     public Footer footer(TierLog log, TieredObject object) throws InterruptedException {
         return read(
                 log,
@@ -77,12 +77,12 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
                 bytes -> ObjectFormat.parse(bytes, ObjectFormat.Place.of(log, object), Footer::read));
     }
 
-    /** The size of the footer of an object with batches. */
+    /** The size of the footer of a data object. */
     public static int footerBytes(TieredObject object) {
         return Math.toIntExact(object.size() - object.bytes());
     }
 
-    /** The objects of an index. */
+    /** The objects in an index. */
     public List<TieredObject> listed(TierLog log, TieredObject index) throws InterruptedException {
         return read(
                 log,
@@ -106,17 +106,17 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
                                         && ObjectFormat.checksum(all) == chunk.checksum()));
     }
 
-    /** Fails unless the store has an object up to its last byte. */
+    /** Fails unless the store has the object at its full length. */
     public void require(TierLog log, TieredObject object) throws InterruptedException {
         var _ = object.isIndex() ? listed(log, object) : footer(log, object);
     }
 
-    /** Fails unless the store has each byte of an object as it was uploaded. Holds the whole object in memory. */
+    /** Fails unless the stored object matches the upload byte for byte. Holds the whole object in memory. */
     public void verify(TierLog log, TieredObject object) throws InterruptedException {
         var _ = whole(log, object);
     }
 
-    /** The content of a whole object with batches. */
+    /** Downloads a whole data object. */
     public ObjectContent content(TierLog log, TieredObject object) throws InterruptedException {
         return ObjectContent.parse(log, ObjectName.of(object), whole(log, object))
                 .orElseThrow(() -> bad(log, object, "damaged"));

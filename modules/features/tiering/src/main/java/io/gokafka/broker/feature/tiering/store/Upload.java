@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /** An object with its bytes. */
 public record Upload(TierLog log, TieredObject object, ByteBuffer content) {
-    /** The footer of an object with batches. */
+    /** The footer of a data object. */
     public Footer footer() {
         return ObjectFormat.parse(
                         content.slice().position(Math.toIntExact(object.bytes())),

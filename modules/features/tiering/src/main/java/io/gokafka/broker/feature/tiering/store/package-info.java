@@ -1,4 +1,4 @@
-/** The bytes of tiered objects, and the calls of the object store. {@code docs/reference/backup-format.md} describes the bytes. */
+/** The format of tiered objects, and access to the object store. {@code docs/reference/backup-format.md} describes the format. */
 @NullMarked
 package io.gokafka.broker.feature.tiering.store;
 

@@ -8,18 +8,18 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The signs of recoveries that an operator has accepted in one partition. Restored data directories use terms again, so an agreement names
- * objects, and a later loss still shows.
+ * The signs of recovery that an operator has accepted for one partition. Restored data directories reuse terms, so an agreement names
+ * specific objects, and a later loss is still detected.
  *
- * @param term the terms that were skipped before this term are accepted
- * @param objects the ids of the objects that show no recovery any more
+ * @param term skipped terms before this one are accepted
+ * @param objects the IDs of the objects that no longer count as signs of a recovery
  */
 record Agreement(long term, Set<Long> objects) {
     static final int MAX_OBJECTS = 1_000_000;
 
     static final Agreement NONE = new Agreement(0, Set.of());
 
-    /** A damaged agreement counts as no agreement, so the operator is asked again. */
+    /** A corrupt agreement counts as none, so the operator is asked again. */
     static Agreement read(TierStore store, TierLog log) throws InterruptedException {
         return store.marked(log, StoredLog.AGREED, Long.BYTES * (MAX_OBJECTS + 1))
                 .filter(bytes -> bytes.hasRemaining() && bytes.remaining() % Long.BYTES == 0)

@@ -10,7 +10,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The deletions of one sweep, in batches of bounded size. Each batch reads the list of backups once. For one thread; blocks. */
+/** Batches the deletions of one sweep. Each batch reads the list of backups once. Not thread-safe; blocks. */
 final class Deletions {
     private static final System.Logger LOG = System.getLogger(Deletions.class.getName());
 
@@ -34,7 +34,7 @@ final class Deletions {
         return listedObjects;
     }
 
-    /** Deletes some unlisted objects, at the latest in {@link #flush}. */
+    /** Queues unlisted objects, which are deleted by {@link #flush} at the latest. */
     void add(List<String> keys, long logStart) throws InterruptedException {
         hasDeletedRecords |= keys.stream()
                 .flatMap(key -> ObjectName.ofKey(key).stream())
@@ -51,8 +51,7 @@ final class Deletions {
         try {
             var _ = delete(keys);
         } catch (ObjectStoreException e) {
-            // A bucket may forbid deletion on purpose. The objects that merges have replaced hold no record that should
-            // be gone.
+            // A bucket may forbid deletion on purpose. Objects replaced by merges hold no records that should be gone.
             if (e.mayPass() || hasDeletedRecords) {
                 throw e;
             }
@@ -60,12 +59,12 @@ final class Deletions {
         }
     }
 
-    /** A later term may follow a recovery, which uses the offsets again. */
+    /** A later term may follow a recovery, which reuses offsets. */
     void deleteBelow(StoredLog stored, long offset) throws InterruptedException {
         var _ = deleteEach(stored, object -> object.end() <= offset && object.term() <= stored.highestTerm());
     }
 
-    /** The marks go last. */
+    /** The markers are deleted last. */
     void deleteAll(StoredLog stored) throws InterruptedException {
         if (deleteEach(stored, _ -> true)) {
             for (String mark : stored.marks()) {
@@ -74,7 +73,7 @@ final class Deletions {
         }
     }
 
-    /** Goes from the lowest offsets up, and returns false at the first batch of which a backup keeps an object. */
+    /** Proceeds in offset order, and returns false at the first batch in which a backup retains an object. */
     private boolean deleteEach(StoredLog stored, Predicate<ObjectName> isUnlisted) throws InterruptedException {
         NavigableSet<String> keys = new TreeSet<>();
         do {

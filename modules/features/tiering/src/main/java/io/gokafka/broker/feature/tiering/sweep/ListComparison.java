@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the unlisted and the missing objects of one partition. Keeps nothing in memory for each object of an index. For one use; blocks. */
+/** Finds a partition's unlisted and missing objects, without per-object memory for indexes. Single use; blocks. */
 final class ListComparison {
-    /** The most keys of one answer. */
+    /** The maximum number of keys in one response. */
     static final int MAX_KEYS = 5_000;
 
     private static final int MAX_INDEXES = 100;
 
-    /** Some missing objects within a range, which belong to an entry of the list. */
+    /** A range with missing objects that belong to one list entry. */
     private record Gap(TieredObject entry, long objects, long from, long end) {
         static Gap of(TieredObject entry, TieredObject object) {
             return new Gap(entry, 1, object.from(), object.end());
@@ -38,12 +38,12 @@ final class ListComparison {
     private final ObjectClassifier classifier;
     private final NavigableSet<String> unlisted = new TreeSet<>();
 
-    /** By the ids of the objects that no listing has shown yet. */
+    /** The objects not yet seen in a listing, by ID. */
     private final Map<Long, Gap> unseen = new LinkedHashMap<>();
 
     private final Map<TieredObject, ObjectCount> storedInIndex = new LinkedHashMap<>();
 
-    /** Objects with live offsets that the list lacks. */
+    /** Objects with live offsets that are not in the list. */
     private final List<ObjectName> others = new ArrayList<>();
 
     private final List<Gap> inUnreadIndexes = new ArrayList<>();
@@ -60,7 +60,7 @@ final class ListComparison {
         }
     }
 
-    /** Takes an object of the partition's listing. */
+    /** Processes one object from the partition's listing. */
     void add(String key, ObjectName object) {
         ObjectClassifier.Verdict verdict = classifier.verdictOn(object);
         if (unseen.remove(object.id()) == null
@@ -82,7 +82,10 @@ final class ListComparison {
         }
     }
 
-    /** After the listing. A list that went back has objects that were merged since. Their records are not lost, and the merged object is needed. */
+    /**
+     * Call after the listing. A list that was rolled back has objects that were since merged. Their records are not lost, and the merged
+     * object is still needed.
+     */
     void findMerged() {
         for (Gap gap : List.copyOf(unseen.values())) {
             for (ObjectName other : others) {
@@ -94,9 +97,9 @@ final class ListComparison {
         }
     }
 
-    /** After the listing, reads some of the indexes that the stored objects do not fill exactly, and lists again. */
+    /** Call after the listing. Reads some of the indexes that the stored objects do not fill exactly, and lists again. */
     void askIndexes() throws InterruptedException {
-        // The indexes with too few objects come first, from the highest offset down, so the end of a loss is exact.
+        // Indexes with too few objects come first, from the highest offset down, so that the end of a loss is exact.
         List<Map.Entry<TieredObject, ObjectCount>> doubtful = storedInIndex.entrySet().stream()
                 .filter(each -> !unseen.containsKey(each.getKey().id())
                         && !each.getValue().fills(each.getKey()))
@@ -147,7 +150,7 @@ final class ListComparison {
         return List.copyOf(unlisted);
     }
 
-    /** An object is missing only if the partition has needed the object before and after the listing. The arguments tell the state afterwards. */
+    /** An object is missing only if the partition needed it both before and after the listing. The arguments give the state afterward. */
     Optional<Missing> missing(TierList list, long logStart) {
         Set<TieredObject> entries = new HashSet<>(list.objects());
         long localStart = classifier.list().localStart();

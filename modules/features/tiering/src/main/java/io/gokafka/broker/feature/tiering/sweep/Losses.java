@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The missing objects that the metadata's leader has learnt of in one term. Safe for use by several threads. */
+/** The missing objects that the metadata leader has learned of in one term. Thread-safe. */
 public final class Losses {
     private static final int MAX_NAMED = 10;
     private static final int MAX_NAMED_OF_A_TOPIC = 1_000;
@@ -25,14 +25,14 @@ public final class Losses {
 
     private final Map<TierLog, Loss> losses = new LinkedHashMap<>();
 
-    /** The partitions that may have the loss that an earlier leader has noted. */
+    /** The partitions that may have the loss that an earlier leader recorded. */
     private final Set<TierLog> unanswered = new LinkedHashSet<>();
 
     private boolean hasSwept;
 
     Losses() {}
 
-    /** Begins a sweep over all partitions, and forgets other partitions. {@code isPartlyLost} is the metadata's word. */
+    /** Starts a sweep over these partitions, and forgets all others. {@code isPartlyLost} comes from the metadata. */
     synchronized void begin(Set<TierLog> partitions, boolean isPartlyLost) {
         if (!hasSwept && isPartlyLost) {
             unanswered.addAll(partitions);
@@ -48,7 +48,7 @@ public final class Losses {
                 some -> losses.put(log, new Loss(topic, log.partition(), some)), () -> losses.remove(log));
     }
 
-    /** The partitions because of which nothing is deleted, and nothing leaves a disk. */
+    /** The partitions whose losses are blocking deletion and the freeing of disk space. */
     synchronized Set<TierLog> stopping() {
         Set<TierLog> logs = new LinkedHashSet<>(unanswered);
         losses.forEach((log, loss) -> {
@@ -63,7 +63,7 @@ public final class Losses {
         return !unanswered.isEmpty() || losses.values().stream().anyMatch(Loss::stopsWork);
     }
 
-    /** How many objects are missing, without those whose loss an operator has accepted. */
+    /** The number of missing objects, excluding losses that an operator has accepted. */
     public synchronized long objects() {
         return losses.values().stream()
                 .map(Loss::missing)
@@ -72,7 +72,10 @@ public final class Losses {
                 .sum();
     }
 
-    /** Of one topic, or of all topics for an empty name. Names a topic only as {@code partition TOPIC-NUMBER}, which the rules of rights can hide. */
+    /**
+     * For one topic, or for all if the name is empty. Topics appear only as {@code partition TOPIC-NUMBER}, which the permission rules can
+     * hide.
+     */
     public synchronized List<String> attention(String topic) {
         List<String> sentences = losses.values().stream()
                 .filter(each -> topic.isEmpty() || each.topic().equals(topic))

@@ -7,7 +7,7 @@ import io.gokafka.broker.tier.TierLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** An operator's decisions about one partition, as objects beside the partition's objects. The methods block. */
+/** An operator's decisions about one partition, stored as marker objects next to its data. The methods block. */
 record Marks(TierStore store, TierLog log) {
     private static final String RESUMED = "resumed\n";
 
@@ -38,7 +38,7 @@ record Marks(TierStore store, TierLog log) {
                         .flip());
     }
 
-    /** Retention shortens an accepted loss from its start. Any other loss needs the operator again. */
+    /** Retention may shorten an accepted loss from its start. Any other loss needs the operator's approval again. */
     Missing withAcceptance(Missing loss) throws InterruptedException {
         boolean isAccepted = store.marked(log, StoredLog.LOST, 2 * Long.BYTES)
                 .filter(mark -> mark.remaining() == 2 * Long.BYTES

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges the objects that a store has of one partition, by the committed state of a proven leader. Pure.
+ * Classifies a partition's stored objects against the committed state of a confirmed leader. Pure.
  *
- * @param term the leader's
- * @param terms where the terms of the partition's log begin
+ * @param term the leader's term
+ * @param terms where each term begins in the partition's log
  */
 record ObjectClassifier(TierList list, long logStart, long term, List<TierList.Term> terms, Agreement agreement) {
-    /** What is known of an object. */
+    /** What is known about an object. */
     enum Verdict {
-        /** The list has the object, or may get it. */
+        /** The object is in the list, or may still be added. */
         NEEDED,
-        /** The list will never have the object. */
+        /** The object will never be in the list. */
         UNLISTED,
-        /** The object is in the range of an index. It is needed if that index lists it, and unlisted otherwise. */
+        /** The object is within an index's range. It is needed if that index lists it, and unlisted otherwise. */
         ASK_INDEX
     }
 
@@ -32,7 +32,7 @@ record ObjectClassifier(TierList list, long logStart, long term, List<TierList.T
             return Verdict.NEEDED; // its change may still be committed
         }
         if (object.isIndex() && object.from() <= logStart) {
-            return Verdict.NEEDED; // the leader has opened this index, and a replica that is behind may still list it
+            return Verdict.NEEDED; // the leader has expanded this index, but a lagging replica may still list it
         }
         Optional<TieredObject> listed = listedAt(object);
         if (listed.filter(each -> each.id() == object.id()).isPresent()) {
@@ -43,14 +43,14 @@ record ObjectClassifier(TierList list, long logStart, long term, List<TierList.T
                 : Verdict.UNLISTED;
     }
 
-    /** The listed object that has an object's last offset. */
+    /** The listed object that contains an object's last offset. */
     Optional<TieredObject> listedAt(ObjectName object) {
         return list.from(object.end() - 1).stream().findFirst();
     }
 
     /**
-     * Whether an object shows that the log may have lost committed records. An unclean election and a recovery skip many terms. Restored data
-     * directories skip none, but a leader uploads only committed records, so no later term begins within its objects.
+     * Whether an object indicates that the log may have lost committed records. Unclean elections and recoveries skip many terms. Restored
+     * data directories skip none, but a leader uploads only committed records, so no later term can begin within its objects.
      */
     boolean showsRecovery(ObjectName object) {
         long agreedTerm = agreement.term() <= term ? agreement.term() : 0;
@@ -58,7 +58,7 @@ record ObjectClassifier(TierList list, long logStart, long term, List<TierList.T
                 || (!agreement.covers(object) && contradictsTerms(object));
     }
 
-    /** Whether an object may belong to a lost history, and so may show the same recovery later. */
+    /** Whether an object may belong to a lost history, and so may indicate the same recovery again later. */
     boolean needsAgreement(ObjectName object) {
         boolean isListed = listedAt(object)
                 .filter(each -> each.id() == object.id() || each.isIndex())

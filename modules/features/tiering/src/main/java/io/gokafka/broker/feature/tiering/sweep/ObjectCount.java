@@ -5,8 +5,8 @@ import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierList;
 
 /**
- * Counts objects in constant memory. In the digest, each range's end cancels the next range's start. So a list knows its digest without reading its
- * indexes, and an unlisted object does not hide a gap elsewhere. For one thread at a time.
+ * Counts objects in constant memory. In the digest, each range's end cancels the next range's start, so a list's digest is known without
+ * reading its indexes, and an unlisted object cannot hide a gap elsewhere. Not thread-safe.
  */
 final class ObjectCount {
     private long objects;
@@ -32,7 +32,7 @@ final class ObjectCount {
         return digest;
     }
 
-    /** Whether the counted objects are as many as an index lists, and fill the index's range. */
+    /** Whether the counted objects match an index's count and fill its range. */
     boolean fills(TieredObject index) {
         return objects == index.objects() && digest == range(index.from(), index.end());
     }

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What one listing of the store has shown of a partition. For one thread at a time. */
+/** What one listing of the store showed for a partition. Not thread-safe. */
 final class StoredLog {
-    /** Marks a partition whose deletion waits for an operator. */
+    /** Marks a partition whose deletions are waiting for an operator. */
     static final String HELD = "held";
 
-    /** Marks a partition that the metadata does not know, and whose deletion an operator has allowed. */
+    /** Marks a partition that is unknown to the metadata, and that an operator has allowed to be deleted. */
     static final String RELEASED = "released";
 
-    /** Has the partition's {@link Agreement}. */
+    /** Holds the partition's {@link Agreement}. */
     static final String AGREED = "agreed";
 
-    /** Has the loss of objects that an operator has accepted. */
+    /** Holds the loss that an operator has accepted. */
     static final String LOST = "lost";
 
     private static final Set<String> MARKS = Set.of(HELD, RELEASED, AGREED, LOST);
@@ -33,7 +33,7 @@ final class StoredLog {
         this.log = log;
     }
 
-    /** Lists all tiered objects. The memory grows with the partitions, and not with the objects. */
+    /** Lists all tiered objects. Memory grows with the number of partitions, not objects. */
     static Map<TierLog, StoredLog> listAll(TierStore store) throws InterruptedException {
         Map<String, StoredLog> byPrefix = new LinkedHashMap<>();
         store.list(TierLog.ROOT, key -> {

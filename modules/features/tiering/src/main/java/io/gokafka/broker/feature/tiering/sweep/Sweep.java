@@ -22,11 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** One pass over all tiered objects, by the metadata's leader in one term. For one thread; blocks. */
+/** One pass over all tiered objects, by the metadata leader within one term. Not thread-safe; blocks. */
 final class Sweep {
     private static final System.Logger LOG = System.getLogger(Sweep.class.getName());
 
-    /** Longer than a plugin waits for its store. */
+    /** Longer than a store plugin's own timeouts. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
 
     private static final int OBJECTS_IN_A_LIST = 1_000;
@@ -37,7 +37,7 @@ final class Sweep {
     private final Losses losses;
     private final Deletions deletions;
 
-    /** The log start offsets of the partitions with more unlisted objects than an answer takes. */
+    /** The log start offsets of partitions with more unlisted objects than fit in a response. */
     private final Map<StoredLog, Long> longDeletions = new LinkedHashMap<>();
 
     private long lists;
@@ -50,12 +50,15 @@ final class Sweep {
         this.deletions = new Deletions(store, term, Deletions.BATCH);
     }
 
-    /** About how many requests the listings have taken. */
+    /** The approximate number of requests that the listings took. */
     long lists() {
         return lists + deletions.listedObjects() / OBJECTS_IN_A_LIST;
     }
 
-    /** Looks for missing objects, and deletes what nothing needs. Returns the number of partitions whose deletion waits for an operator. */
+    /**
+     * Looks for missing objects and deletes unreferenced ones. Returns the number of partitions whose deletions are waiting for an
+     * operator.
+     */
     int delete() throws InterruptedException {
         Collection<StoredLog> stored = list();
         if (stored.isEmpty()) {
@@ -63,7 +66,8 @@ final class Sweep {
             return 0;
         }
         boolean isStoreHeld = store.shared().isHeld();
-        // After the listing, so the image knows the topic of each listed object, unless the metadata has gone back.
+        // Read after the listing, so the image knows the topic of every listed object unless the metadata was rolled
+        // back.
         ClusterImage image = cluster.confirmedImage();
         int held = 0;
         for (StoredLog each : stored) {
@@ -77,7 +81,7 @@ final class Sweep {
         return held;
     }
 
-    /** Asks only the partitions whose missing objects stop the work, so that a repair shows soon. */
+    /** Rechecks only the partitions whose missing objects are blocking work, so that a repair is noticed soon. */
     void recheck() throws InterruptedException {
         ClusterImage image = cluster.confirmedImage();
         for (TierLog log : losses.stopping()) {
@@ -87,7 +91,7 @@ final class Sweep {
         store.shared().setPartlyLost(losses.stopsWork());
     }
 
-    /** Lets the next sweep delete what has waited for an operator. */
+    /** Lets the next sweep delete what was waiting for an operator. */
     ResumeTierDeletion.Result agree() throws InterruptedException {
         boolean wasHeld = store.shared().isHeld();
         Collection<StoredLog> stored = list();
@@ -101,7 +105,7 @@ final class Sweep {
         return new ResumeTierDeletion.Result(agreed, store.shared().takeOver() || wasStopped);
     }
 
-    /** Includes the tiered partitions without objects, because the store may have lost all of them. */
+    /** Includes tiered partitions without objects, because the store may have lost all of them. */
     private Collection<StoredLog> list() throws InterruptedException {
         Map<TierLog, StoredLog> logs = StoredLog.listAll(store);
         lists += logs.values().stream().mapToLong(StoredLog::objects).sum() / OBJECTS_IN_A_LIST;
@@ -125,7 +129,7 @@ final class Sweep {
                 || stored.marks().contains(StoredLog.RELEASED);
     }
 
-    /** True when the partition's deletion waits for an operator. */
+    /** Returns true if the partition's deletions are waiting for an operator. */
     private boolean examine(StoredLog stored, ClusterImage image, boolean isStoreHeld) throws InterruptedException {
         boolean isMarked = stored.marks().contains(StoredLog.HELD);
         Optional<FindUnlistedObjects.Result> answer = tryLeader(stored, image, isMarked ? -1 : stored.objects());
@@ -179,7 +183,7 @@ final class Sweep {
         return askLeader(topic.get(), stored, -1, true).isRecovered();
     }
 
-    /** Empty when the metadata lacks the partition, or its leader gives no answer. */
+    /** Empty if the partition is not in the metadata or its leader does not respond. */
     private Optional<FindUnlistedObjects.Result> tryLeader(StoredLog stored, ClusterImage image, long objects)
             throws InterruptedException {
         Optional<ClusterImage.Topic> topic = topicOf(stored.log(), image);

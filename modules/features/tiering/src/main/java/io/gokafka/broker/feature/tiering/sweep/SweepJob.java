@@ -14,22 +14,22 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Sweeps the store now and then while this broker leads the metadata.
+ * Periodically sweeps the store while this broker is the metadata leader.
  *
- * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
+ * <p>Threading: one worker calls {@link #pass}; the other methods are thread-safe.
  */
 public final class SweepJob {
     private static final System.Logger LOG = System.getLogger(SweepJob.class.getName());
 
-    /** The pause grows by this time for each request of a listing, which bounds the bill of a large store. */
+    /** The pause grows by this much per listing request, which limits the cost of a large store. */
     private static final Duration PAUSE_FOR_A_LIST = Duration.ofSeconds(1);
 
-    /** A new leader soon shows whether an operator is needed, once the partitions have their leaders. */
+    /** A new leader sweeps soon, once the partitions have leaders, to find out whether an operator is needed. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
 
     private static final Duration RECHECK = Duration.ofMinutes(1);
 
-    /** Stands for all partitions in a problem. */
+    /** Stands for all partitions in a problem report. */
     private static final TierLog WHOLE_STORE = new TierLog(new UUID(0, 0), 0);
 
     private final ClusterCaller cluster;
@@ -43,7 +43,7 @@ public final class SweepJob {
     private volatile Losses losses = new Losses();
     private long nextRecheck;
 
-    /** Starts nothing. */
+    /** Creates the job without starting it. */
     public SweepJob(ClusterCaller cluster, TierStore store, Problems problems, Duration interval) {
         this.cluster = cluster;
         this.store = store;
@@ -51,17 +51,17 @@ public final class SweepJob {
         this.interval = interval;
     }
 
-    /** In how many partitions the last sweep has left the deletion to an operator; 0 unless this broker leads the metadata. */
+    /** The number of partitions whose deletions the last sweep left to an operator; 0 unless this broker is the metadata leader. */
     public int heldPartitions() {
         return cluster.leads() ? heldPartitions : 0;
     }
 
-    /** The missing objects; none unless this broker leads the metadata. */
+    /** The missing objects; none unless this broker is the metadata leader. */
     public Losses losses() {
         return cluster.leads() ? losses : new Losses();
     }
 
-    /** Sweeps if that is due. */
+    /** Sweeps if a sweep is due. */
     public void pass() throws InterruptedException {
         long now = cluster.term();
         if (!cluster.leads()) {
@@ -121,14 +121,14 @@ public final class SweepJob {
                         PAUSE_FOR_A_LIST.multipliedBy(sweep.lists()).toNanos());
     }
 
-    /** The warning that some partitions keep their unlisted objects after a recovery. The broker logs the warning, and the status shows the warning. */
+    /** The warning, for both the log and the status, that partitions are keeping their unlisted objects after a recovery. */
     public static String heldSentence(int partitions) {
         return "Deletion of tiered objects is suspended for " + partitions
                 + (partitions == 1 ? " partition" : " partitions")
                 + " because of a recovery or a second copy of the cluster. The objects may contain records that the logs have lost. Run 'gokafka tiering resume-deletion' once you no longer need those records.";
     }
 
-    /** See {@link ResumeTierDeletion}. For the metadata's leader; blocks, and fails with {@link ObjectStoreException} too. */
+    /** See {@link ResumeTierDeletion}. Call on the metadata leader. Blocks, and can also throw {@link ObjectStoreException}. */
     public ResumeTierDeletion.Result resume() throws InterruptedException {
         lock.lockInterruptibly();
         try {

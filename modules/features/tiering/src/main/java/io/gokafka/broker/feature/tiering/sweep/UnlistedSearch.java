@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Compares a partition's objects in the store with its list, on the partition's leader. For one use; blocks. */
+/** Compares a partition's stored objects with its list, on the partition's leader. Single use; blocks. */
 public final class UnlistedSearch {
 
     private final TierStore store;
@@ -29,12 +29,12 @@ public final class UnlistedSearch {
     private boolean isRecovered;
     private boolean hasHeldMark;
 
-    // Of the objects to which no operator has agreed.
+    // The highest term among the objects that no operator has accepted.
     private long highestTerm;
     private long highestEnd;
     private long highestNumber;
 
-    /** Asks nothing yet. */
+    /** Does not access the store. */
     public UnlistedSearch(TierStore store, TopicLog partition) {
         this.store = store;
         this.partition = partition;
@@ -42,7 +42,10 @@ public final class UnlistedSearch {
         this.marks = new Marks(store, log);
     }
 
-    /** See {@link FindUnlistedObjects}. The first proof settles the changes of earlier terms. The second proof shows that no later leader has uploaded a listed key. */
+    /**
+     * See {@link FindUnlistedObjects}. The first proof of leadership settles the changes of earlier terms, and the second shows that no
+     * later leader uploaded a listed key.
+     */
     public FindUnlistedObjects.Result run(FindUnlistedObjects request) throws InterruptedException {
         PartitionTier tier = partition.tier();
         long term = partition.replica().role().term();
@@ -73,7 +76,7 @@ public final class UnlistedSearch {
         if (missing.isEmpty()) {
             return missing;
         }
-        var _ = store.shared().isHeld(); // fails if this broker has listed the wrong store
+        var _ = store.shared().isHeld(); // fails if this broker listed the wrong store
         if (agrees && missing.get().lostEndOffset() > 0) {
             marks.accept(missing.get());
         }
@@ -94,15 +97,15 @@ public final class UnlistedSearch {
         comparison.askIndexes();
         isRecovered |= hasHeldMark && marks.isHeld();
         proveLeadership(classifier.term());
-        // A leader uploads only committed records, and numbers an object by the committed list.
+        // A leader uploads only committed records, and numbers each object from the committed list.
         isRecovered |= highestEnd > partition.reader().highWatermark()
                 || highestNumber > partition.tier().list().changes();
         return comparison;
     }
 
     /**
-     * For a new leader, before its first upload. Restored data directories use terms again. So an object of the leader's term belongs to a lost
-     * history, and could later not be told from a failed upload.
+     * A new leader calls this before its first upload. Restored data directories reuse terms, so an existing object from the leader's term
+     * belongs to a lost history, and would later be indistinguishable from a failed upload.
      */
     public void holdIfTermIsUsed(long term) throws InterruptedException {
         Agreement agreement = Agreement.read(store, log);

@@ -1,9 +1,9 @@
 /**
- * Deletes the objects that nothing needs. The metadata's leader lists the store, and has each partition's leader say which objects the partition
- * will never list. The feature backups then deletes those of the objects that no backup has.
+ * Deletes unreferenced objects. The metadata leader lists the store and asks each partition's leader which objects the partition will never
+ * list. The backups feature then deletes those that no backup references.
  *
- * <p>After a recovery a list may have gone back, and an unlisted object may be the only copy of its records. Nothing of that partition is deleted
- * until an operator agrees. The marks of that state are objects too, so the marks survive a further recovery.
+ * <p>After a recovery a list may have been rolled back, and an unlisted object may be the only copy of its records, so nothing in that
+ * partition is deleted until an operator agrees. The markers for this state are objects too, so they survive another recovery.
  */
 @NullMarked
 package io.gokafka.broker.feature.tiering.sweep;

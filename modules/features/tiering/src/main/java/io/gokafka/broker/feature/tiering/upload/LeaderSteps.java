@@ -24,12 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a partition's leader does for tiered storage in one term. Each step blocks, and decides from the committed list. For one thread at a time. */
+/** A partition leader's tiered storage work in one term. Each step blocks, and decides from the committed list. Not thread-safe. */
 final class LeaderSteps {
     private static final System.Logger LOG = System.getLogger(LeaderSteps.class.getName());
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** The disks are freed in steps, so that a long history frees space before all of its objects are verified. */
+    /** Disk space is freed in steps, so that a long history frees some before all of its objects are verified. */
     private static final int VERIFIED_A_STEP = 16;
 
     private final UploadParts parts;
@@ -43,7 +43,7 @@ final class LeaderSteps {
     private boolean isTermChecked;
     private boolean hasRolled;
 
-    /** The end of the first local object, as last seen. An index hides that end from {@link #due}. */
+    /** The end of the first local object, as last seen. An index would hide it from {@link #due}. */
     private long firstLocalEnd;
 
     private volatile long dueSince;
@@ -63,7 +63,7 @@ final class LeaderSteps {
         return term;
     }
 
-    /** For how long uploads have been due without a pause. For any thread. */
+    /** How long uploads have been continuously due. Thread-safe. */
     Duration lag() {
         return isUploadDue ? Duration.ofNanos(System.nanoTime() - dueSince) : Duration.ZERO;
     }
@@ -127,7 +127,7 @@ final class LeaderSteps {
         isTermChecked = true;
     }
 
-    /** Earlier versions did not roll a segment whose records had all moved to the store. */
+    /** Data from older releases may have an active segment whose records have all moved to the store. */
     private boolean keepsFreedSegment(TierList list) {
         PartitionLog log = partition.replica().log();
         return list.localStart() > 0
@@ -135,7 +135,7 @@ final class LeaderSteps {
                 && log.segments().getLast().sizeInBytes() >= ObjectBuilder.SMALL_BYTES;
     }
 
-    /** Each replica rolls its segment at this change. */
+    /** Every replica rolls its segment when it applies this change. */
     private void roll() throws InterruptedException {
         TierList list = tier.list();
         commit(new TierChange.MoveLocalStart(list.changes(), list.localStart(), List.of()));
@@ -154,7 +154,7 @@ final class LeaderSteps {
         }
     }
 
-    /** The new object is verified first, because the objects that it replaces may have the only copy of its records. */
+    /** The new object is verified first, because the ones that it replaces may hold the only copy of its records. */
     private void replace(TierList list, UploadParts.Call<TieredObject> upload) throws InterruptedException {
         TieredObject replacement = UploadParts.callWithPermit(parts.uploads(), () -> {
             parts.gate().pass();
@@ -190,7 +190,7 @@ final class LeaderSteps {
         try (var _ = stored.reserveObject(from)) {
             PartitionObjects.Built built =
                     stored.build(from, tier.objectLimit(from, ObjectBuilder.MAX_BYTES), term, number);
-            requireTerm(); // the object's name says that the leader of this term had these records
+            requireTerm(); // the object's name asserts that this term's leader had these records
             parts.store().put(built.upload());
             return Optional.of(new TierChange.Append(number, built.upload().object(), built.terms()));
         }
@@ -203,8 +203,8 @@ final class LeaderSteps {
     }
 
     /**
-     * The disks may have the only good copy of an object, so each object is verified before its records leave the disks. The records of an object
-     * leave together, because a part of an object could not be uploaded again.
+     * The disks may hold the only good copy of an object, so each one is verified before its records are deleted locally. An object's
+     * records are deleted together, because a partial object could not be uploaded again.
      */
     private void moveLocalStart() throws InterruptedException {
         TierList list = tier.list();
@@ -234,12 +234,12 @@ final class LeaderSteps {
             if (next == start) {
                 throw e;
             }
-            // The verified records leave the disks now, and the next step begins with this object.
+            // The verified records are deleted locally now, and the next step starts with this object.
         }
         commit(new TierChange.MoveLocalStart(list.changes(), next, tier.recoveriesUpTo(next)));
     }
 
-    /** An object whose first records are deleted cannot get the same bytes again. A new object takes its remaining records. */
+    /** An object whose first records were deleted cannot be rebuilt with the same bytes, so a new object takes its remaining records. */
     private void replaceLost(TierList list, BadObjectException lost) throws InterruptedException {
         TieredObject object = lost.object();
         long from = list.start();
@@ -264,7 +264,7 @@ final class LeaderSteps {
                 tier.log().keyOf(object));
     }
 
-    /** The first objects with batches from an offset on; at least one object. */
+    /** The first data objects from an offset onward; at least one. */
     private List<TieredObject> nextObjects(TierList list, long from) throws InterruptedException {
         List<TieredObject> listed = list.from(from);
         List<TieredObject> objects =
@@ -300,7 +300,9 @@ final class LeaderSteps {
         }
     }
 
-    /** This broker's metadata may be old. The list is read first, so the change deletes nothing that was tiered after the confirmation. */
+    /**
+     * This broker's metadata may be stale. The list is read first, so the change deletes nothing that was tiered after the confirmation.
+     */
     private void clear() throws InterruptedException {
         long number = tier.list().changes();
         CheckTieringOff question = new CheckTieringOff(tier.log().topic());
@@ -316,9 +318,9 @@ final class LeaderSteps {
     }
 
     /**
-     * Returns when the committed list shows the change. The group may complete a proposal before it tells its listeners.
+     * Returns once the committed list shows the change, since the group may complete a proposal before notifying its listeners.
      *
-     * <p>The caller holds no permit. Otherwise partitions that cannot commit would hold up the partitions that can free the disks.
+     * <p>The caller must hold no permit. Otherwise partitions that cannot commit would block those that can free disk space.
      */
     private void commit(TierChange change) throws InterruptedException {
         parts.gate().confirm(change);

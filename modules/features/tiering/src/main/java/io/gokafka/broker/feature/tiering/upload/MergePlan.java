@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides which small objects become one object. Pure.
+ * Decides which small objects to merge. Pure.
  *
- * <p>Retention deletes whole objects. So only objects of one window of time are merged, and a window is a tenth of the retention, at most a week.
- * While a window is open, a merge at least triples the object that a byte is in. One last merge follows when the window has ended. So a byte is
- * uploaded again at most ten times, and about three times in a partition with hourly uploads.
+ * <p>Retention deletes whole objects, so only objects from the same time window are merged. A window is a tenth of the retention, up to a
+ * week. While it is open, each merge at least triples the size of the object that a byte is in, and one last merge follows when it closes.
+ * A byte is therefore uploaded again at most ten times, and about three times with hourly uploads.
  *
- * @param retention of the topic
+ * @param retention the topic's retention
  * @param barriers the offsets that no merged object may cross
- * @param now milliseconds since 1970
+ * @param now in epoch milliseconds
  */
 record MergePlan(TopicConfig.Retention retention, Set<Long> barriers, long now) {
     /** Half of a full object, because a merge also holds its sources in memory. */
     static final int MAX_BYTES = ObjectBuilder.MAX_BYTES / 2;
 
-    /** Kafka's default {@code segment.ms}, by which Kafka's retention may be late. */
+    /** Kafka's default {@code segment.ms}, which is how late Kafka's own retention can be. */
     private static final long MAX_WINDOW_MILLIS = Duration.ofDays(7).toMillis();
 
     private static final int PARTS_OF_RETENTION = 10;
@@ -32,7 +32,7 @@ record MergePlan(TopicConfig.Retention retention, Set<Long> barriers, long now) 
     private static final int MIN_OBJECTS = 8;
     private static final int MIN_OBJECTS_OF_LAST_MERGE = 3;
 
-    /** The objects for the next merge; empty for none. Objects before the last index stay, and so does an object with deleted records. */
+    /** The objects for the next merge, if any. Objects before the last index are left alone, as is an object with deleted records. */
     List<TieredObject> next(TierList list) {
         List<TieredObject> objects = list.objects();
         int first = objects.size();
@@ -59,7 +59,7 @@ record MergePlan(TopicConfig.Retention retention, Set<Long> barriers, long now) 
         return ObjectRepair.isMergeable(one) && ObjectRepair.isMergeable(other) && windowOf(one) == windowOf(other);
     }
 
-    /** All timestamps of the far future share one window. */
+    /** All timestamps in the far future share one window. */
     private long windowOf(TieredObject object) {
         long millis = partOf(retention.maxAgeMillis(), MAX_WINDOW_MILLIS);
         return Math.floorDiv(Math.min(object.maxTimestamp(), now + 2 * MAX_WINDOW_MILLIS), millis);

@@ -12,12 +12,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds and builds the merged objects of one partition's leader. For one thread at a time. */
+/** Plans and builds merged objects for one partition's leader. Not thread-safe. */
 final class Merges {
     private final UploadParts parts;
     private final TopicLog partition;
 
-    /** The first and the end offsets of the objects that could not be read. Their neighbours are merged without them. */
+    /** The start and end offsets of unreadable objects, whose neighbors are merged without them. */
     private final Set<Long> unreadable = new HashSet<>();
 
     /** An idle partition is not planned again. */
@@ -28,13 +28,13 @@ final class Merges {
         this.partition = partition;
     }
 
-    /** The objects for the next merge; empty for none. Does not block. */
+    /** The objects for the next merge, if any. Does not block. */
     List<TieredObject> next(TierList list) {
         if (list.changes() == plannedAtChange) {
             return List.of();
         }
         unreadable.removeIf(offset -> offset < list.start());
-        // Records leave the disks by whole objects, so an object that crossed the end of a large segment would keep
+        // Local records are deleted by whole objects, so an object that crossed the end of a large segment would pin
         // that segment.
         Set<Long> barriers = new HashSet<>(unreadable);
         barriers.add(list.localStart());
@@ -52,7 +52,7 @@ final class Merges {
         return next;
     }
 
-    /** Downloads some objects, and makes one object of them. Blocks. */
+    /** Downloads the objects and merges them into one. Blocks. */
     Upload build(List<TieredObject> objects, long term, long number) throws InterruptedException {
         List<ObjectContent> sources = new ArrayList<>();
         for (TieredObject object : objects) {

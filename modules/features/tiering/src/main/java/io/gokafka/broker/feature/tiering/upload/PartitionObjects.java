@@ -14,7 +14,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds, verifies and repairs the objects of one partition, in one term of its leader. Changes no list. Blocks; for one thread at a time. */
+/** Builds, verifies and repairs one partition's objects within one leader term, without changing its list. Not thread-safe; blocks. */
 final class PartitionObjects {
     private static final System.Logger LOG = System.getLogger(PartitionObjects.class.getName());
 
@@ -23,7 +23,7 @@ final class PartitionObjects {
     private final PartitionTier tier;
     private final ObjectRepair repair;
 
-    /** The repair of an index downloads all of its objects, so a failed repair is not repeated in this term. */
+    /** Repairing an index downloads all of its objects, so a failed repair is not retried in this term. */
     private @Nullable TieredObject irreparableIndex;
 
     PartitionObjects(UploadParts parts, TopicLog partition) {
@@ -79,7 +79,7 @@ final class PartitionObjects {
         }
     }
 
-    /** Damage in the deleted records of an object does no harm. */
+    /** Damage to an object's deleted records does no harm. */
     private void verifyRest(TieredObject object, long offset) throws InterruptedException {
         for (Footer.Chunk chunk : parts.store().footer(tier.log(), object).from(offset)) {
             try (var _ = parts.memory().reserveAnyway(chunk.size())) {
@@ -94,7 +94,7 @@ final class PartitionObjects {
         }
     }
 
-    /** The same batches give the same bytes, and so the listed key. */
+    /** The same batches produce the same bytes, and therefore the listed key. */
     private void uploadAgain(TieredObject object, BadObjectException lost) throws InterruptedException {
         parts.gate().pass();
         try (var _ = reserveObject(object.from())) {

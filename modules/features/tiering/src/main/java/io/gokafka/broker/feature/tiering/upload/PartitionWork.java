@@ -20,9 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of one replica for tiered storage. A step that fails keeps no other step from running.
+ * One replica's tiered storage work. A failing step does not block the others.
  *
- * <p>Threading: the job's thread calls {@link #beginIfDue}, and the steps then run on one other thread. {@link #lag} is for any thread.
+ * <p>Threading: the job's thread calls {@link #beginIfDue}, and the steps then run on one other thread. {@link #lag} is thread-safe.
  */
 final class PartitionWork {
     private static final System.Logger LOG = System.getLogger(PartitionWork.class.getName());
@@ -92,7 +92,7 @@ final class PartitionWork {
         return steps;
     }
 
-    /** A broker that does not see the leader's objects keeps its records. */
+    /** A broker that cannot see the leader's objects keeps its records. */
     private void free() throws InterruptedException {
         PartitionTier tier = partition.tier();
         TierList list = tier.list();

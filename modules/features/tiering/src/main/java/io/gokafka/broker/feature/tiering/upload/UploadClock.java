@@ -7,15 +7,15 @@ import io.gokafka.broker.topic.TopicConfig;
 import java.time.Duration;
 
 /**
- * Decides when a leader uploads. An object is full, or its records have waited long enough, or something waits for the object. For one term of
- * one partition, and for one thread at a time.
+ * Decides when a leader uploads: when an object is full, its records have waited long enough, or something is waiting for it. Used for one
+ * term of one partition. Not thread-safe.
  */
 final class UploadClock {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private static final Duration WAIT_ON_FULL_DISK = Duration.ofSeconds(10);
 
-    /** No setting makes a partition upload small objects more often. */
+    /** No setting makes a partition upload small objects more often than this. */
     private static final Duration MIN_WAIT = Duration.ofSeconds(1);
 
     private final TopicLog partition;
@@ -52,13 +52,13 @@ final class UploadClock {
                         || tier.localStartBy(config, stable) > next);
     }
 
-    /** Whether an open transaction holds a full object back. For use after {@link #isDue}. */
+    /** Whether an open transaction is holding back a full object. Call after {@link #isDue}. */
     boolean isHeldBack() {
         return pendingBytes >= ObjectBuilder.MAX_BYTES
                 && partition.reader().lastStableOffset() < partition.reader().highWatermark();
     }
 
-    /** Notes a listed object. The count of bytes begins as an estimate, and is exact once no record is left. */
+    /** Records that an object was listed. The byte count starts as an estimate, and is exact once no records are pending. */
     void uploaded(long bytes) {
         PartitionTier tier = partition.tier();
         if (tier.nextOffset() >= partition.reader().highWatermark()) {

@@ -16,30 +16,30 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Looks after the tiered partitions of this broker.
+ * Runs the tiered storage work of this broker's partitions.
  *
- * <p>Threading: one worker calls {@link #pass}; {@link #lagOf} is for any thread.
+ * <p>Threading: one worker calls {@link #pass}; {@link #lagOf} is thread-safe.
  */
 public final class UploadJob {
     private final UploadParts parts;
     private final Map<LogId, PartitionWork> works = new ConcurrentHashMap<>();
 
-    /** Starts nothing. */
+    /** Creates the job without starting it. */
     public UploadJob(ClusterCaller cluster, TierStore store, Problems problems) {
         this.parts = UploadParts.of(cluster, store, problems);
     }
 
-    /** The partitions of a broker that are tiered, or still have objects. */
+    /** The broker's partitions that are tiered or still have objects. */
     public static Stream<TopicLog> tiered(LocalPartitions hosted) {
         return hosted.all().stream()
                 .flatMap(each -> each instanceof TopicLog partition ? Stream.of(partition) : Stream.empty())
                 .filter(TopicLog::isTiered);
     }
 
-    /** Begins the work that is due, each partition on a thread of its own. */
+    /** Starts the work that is due, with one thread per partition. */
     public void pass() {
         LocalPartitions hosted = parts.cluster().kernel().hosted();
-        // The work outlasts a switch of tiering, because it knows whether this leader has uploaded in its term.
+        // The work is kept when tiering is toggled, because it knows whether this leader has uploaded in its term.
         for (PartitionWork work : List.copyOf(works.values())) {
             TierLog log = work.partition().tier().log();
             if (!hosted.find(new ClusterImage.PartitionKey(log.topic(), log.partition()))
@@ -54,7 +54,7 @@ public final class UploadJob {
         works.values().forEach(PartitionWork::beginIfDue);
     }
 
-    /** For how long a partition's uploads have been due without a pause. */
+    /** How long a partition's uploads have been continuously due. */
     public Duration lagOf(TopicLog partition) {
         return Optional.ofNullable(works.get(partition.replica().id()))
                 .map(PartitionWork::lag)

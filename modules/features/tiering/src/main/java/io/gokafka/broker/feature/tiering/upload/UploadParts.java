@@ -9,10 +9,10 @@ import io.gokafka.broker.request.ClusterCaller;
 import java.util.concurrent.Semaphore;
 
 /**
- * What the uploads of one broker share. Safe for use by several threads.
+ * The services that all uploads on a broker share. Thread-safe.
  *
- * @param uploads one permit for each running upload or verification, which bounds the memory
- * @param smallCalls one permit for each other running call of the store
+ * @param uploads one permit per running upload or verification, which limits memory use
+ * @param smallCalls one permit for each other running store call
  */
 record UploadParts(
         ClusterCaller cluster,

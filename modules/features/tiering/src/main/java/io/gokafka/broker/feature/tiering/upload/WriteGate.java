@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps uploads out of a wrong or shared store, and records on the disks. Safe for use by several threads. */
+/** Keeps uploads out of a wrong or shared store, and keeps records on disk in that case. Thread-safe. */
 final class WriteGate {
-    /** Many partitions must not repeat one check one after the other. */
+    /** Keeps many partitions from repeating the same check in a row. */
     private static final Duration TRUSTED = Duration.ofSeconds(1);
 
     private final SharedStore store;
@@ -22,7 +22,7 @@ final class WriteGate {
         this.store = store;
     }
 
-    /** Throws {@link ObjectStoreException} when this broker must not upload. Blocks. */
+    /** Throws {@link ObjectStoreException} if this broker must not upload. Blocks. */
     void pass() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -37,7 +37,7 @@ final class WriteGate {
         }
     }
 
-    /** Throws {@link ObjectStoreException} when no record may leave the disks. Blocks. */
+    /** Throws {@link ObjectStoreException} if no records may be deleted from disk. Blocks. */
     void passToFree() throws InterruptedException {
         pass();
         if (store.isPartlyLost()) {
@@ -46,7 +46,9 @@ final class WriteGate {
         }
     }
 
-    /** For a change that relies on calls of the store, before its commit. A folder may have been unmounted since {@link #pass}. Blocks. */
+    /**
+     * Call before committing a change that relies on store calls, since a directory may have been unmounted since {@link #pass}. Blocks.
+     */
     void confirm(TierChange change) throws InterruptedException {
         if (!(change instanceof TierChange.Clear)) {
             store.confirm();
