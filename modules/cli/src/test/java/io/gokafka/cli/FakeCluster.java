@@ -12,11 +12,13 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -220,6 +222,8 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             case CheckPrefixLimits _ -> new CheckPrefixLimits.Result(Optional.empty());
             case DescribePrefixLimits() -> new DescribePrefixLimits.Result(List.of());
             case DescribeRevocations() -> new DescribeRevocations.Result(List.of(), List.of());
+            case DescribeQuotas _ -> new DescribeQuotas.Result(Map.of());
+            case DescribeAcls _ -> throw new RequestException(ErrorCode.SECURITY_DISABLED, "security is disabled");
             case ListReassignments _ -> new ListReassignments.Result(List.of());
             case RemoveBroker(BrokerId id, var _) ->
                 throw new RequestException(

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
@@ -107,6 +109,8 @@ class JsonOutputTest extends StoppedBrokerFixture {
                         new Metadata.Topic("orders", new UUID(1, 2), 3, configs, List.of(partition), isFull ? 1 : 0))
                 .answering(DescribeBroker.class, samples::to)
                 .answering(DescribeLogs.class, samples::to)
+                .answering(DescribeQuotas.class, samples::to)
+                .answering(DescribeAcls.class, samples::to)
                 .answering(DescribePrefixLimits.class, samples::to)
                 .answering(DescribeConfig.class, samples::to)
                 .answering(ListReassignments.class, samples::to)
