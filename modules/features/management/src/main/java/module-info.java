@@ -1,4 +1,4 @@
-/** The console, metrics, the status and the log of incidents. */
+/** The console, metrics, cluster status and the incident log. */
 module io.gokafka.feature.management {
     requires io.gokafka.console;
     requires io.gokafka.feature.contract;

@@ -1,4 +1,4 @@
-/** The limits that an operator sets for a prefix of topics. */
+/** The limits that an operator sets for a topic prefix. */
 module io.gokafka.feature.prefix {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;

@@ -1,4 +1,4 @@
-/** Checks the batches of topics that demand schema ids. */
+/** Validates the batches of topics that require schema IDs. */
 module io.gokafka.feature.validation {
     requires com.google.gson;
     requires io.gokafka.feature.contract;

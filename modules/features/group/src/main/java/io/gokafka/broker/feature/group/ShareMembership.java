@@ -163,7 +163,7 @@ final class ShareMembership {
                 .thenAccept(_ -> {});
     }
 
-    /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
+    /** Runs an operation on a group without members, and rejects new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
         Limits.checkGroup(name);
         closed.merge(name, 1, Integer::sum);

@@ -8,7 +8,7 @@ import io.gokafka.broker.feature.management.stats.StatsCollector;
 import io.gokafka.broker.security.access.Authorizer;
 import java.time.Duration;
 
-/** Answers {@link FindHiddenReaders}. Safe for use by several threads; blocks. */
+/** Handles {@link FindHiddenReaders}. Thread-safe; blocks. */
 record HiddenReaders(StatsCollector collector, Authorizer authorizer) {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 

@@ -58,8 +58,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The console and its API, metrics, cluster statistics, the incident log, and log levels. The settings are the {@link MonitoringKeys}; every broker knows them,
- * because {@code BrokerKeys.all()} is released with them.
+ * The console and its API, metrics, cluster statistics, the incident log and log levels. Its settings are the {@link MonitoringKeys}, which
+ * every broker knows even without this feature.
  */
 public final class ManagementFeature implements BrokerFeature {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
@@ -79,7 +79,7 @@ public final class ManagementFeature implements BrokerFeature {
                 FindHiddenReaders.class,
                 (r, who) -> who.needs(Right.topic(Operation.WRITE, r.topic())).ask(r));
         rules.add(DescribeUsage.class, (r, who) -> who.mustBeBroker().ask(r));
-        rules.add(DescribeUserUsage.class, (r, who) -> who.ask(r)); // the handler leaves other users out
+        rules.add(DescribeUserUsage.class, (r, who) -> who.ask(r)); // the handler filters out other users
         rules.add(
                 AlterLogLevels.class,
                 (r, who) -> r.levels().isEmpty()

@@ -12,7 +12,7 @@ import io.gokafka.broker.partition.write.AppendGate;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Refuses new records under a full prefix. Tombstones pass in a compacted topic, which has no other way to delete. Safe for use by several threads. */
+/** Rejects new records under a full prefix. Tombstones are allowed in a compacted topic, which has no other way to delete. Thread-safe. */
 record FullPrefixGate(MetadataAccess metadata, LocalSizes sizes) implements AppendGate {
     @Override
     public Optional<AppendCheck> checkOf(String topic) {
@@ -34,7 +34,7 @@ record FullPrefixGate(MetadataAccess metadata, LocalSizes sizes) implements Appe
         };
     }
 
-    /** Says why something takes no records, with the remedies. */
+    /** Explains why something accepts no records, with the remedies. */
     String why(String subject, Prefix full) {
         return full.refusal(
                 String.format(

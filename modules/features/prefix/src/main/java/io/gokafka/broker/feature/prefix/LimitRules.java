@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Judges a change of topics by the limits of partitions, retention and replication. A topic may be older than a limit. So a change is refused only
- * if it leads further beyond a limit, and each step back towards the limit is allowed. Pure.
+ * Checks a topic change against the limits on partitions, retention and replication. A topic may predate a limit, so a change is only
+ * rejected if it goes further beyond one, and any step back toward it is allowed. Pure.
  */
 final class LimitRules {
     private final ClusterImage image;
@@ -20,7 +20,7 @@ final class LimitRules {
     private final Retentions retentionAfter;
     private final boolean isRestore;
 
-    /** By prefix, the partitions with those of the plan's earlier topics. */
+    /** The partition count by prefix, including the plan's earlier topics. */
     private final Map<String, Long> partitions = new HashMap<>();
 
     private LimitRules(ClusterImage image, TopicPlan plan) {
@@ -92,7 +92,7 @@ final class LimitRules {
 
     private Optional<String> retention(Prefix prefix, TopicPlan.Topic topic, Optional<TopicPlan.Topic> before) {
         long millis = retentionAfter.longest(topic.configs());
-        // A restored topic may be older than the limit, and nobody can change the settings in a backup.
+        // A restored topic may predate the limit, and the settings in a backup cannot be changed.
         if (isRestore
                 || millis <= prefix.limit(PrefixLimit.MAX_RETENTION)
                 || before.filter(old -> millis <= retentionBefore.longest(old.configs()))

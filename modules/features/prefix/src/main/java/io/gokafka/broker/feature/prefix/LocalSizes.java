@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Each broker's side of the {@link SizePoller}: measures the partitions that this broker leads, and keeps the sums that it is told. Safe for use by several threads. */
+/**
+ * Each broker's side of the {@link SizePoller}: measures the partitions that it leads, and keeps the totals that it receives. Thread-safe.
+ */
 final class LocalSizes {
     private static final Duration FRESH = Duration.ofSeconds(10);
 
@@ -32,7 +34,7 @@ final class LocalSizes {
         told = new Told(sizes, nanos.getAsLong());
     }
 
-    /** The last known bytes. The metadata may know of a full prefix before the next sums arrive. */
+    /** The last known size in bytes. The metadata may show a full prefix before the next totals arrive. */
     long bytes(Prefix prefix) {
         PrefixSize size = told.sizes().get(prefix.name());
         long bytes = size == null ? 0 : size.bytes();
@@ -48,7 +50,7 @@ final class LocalSizes {
                 : Math.min(size.unmeasured(), partitions);
     }
 
-    /** The bytes of each partition that has limits, and that this broker leads. Reads no disk. */
+    /** The size of each partition that has limits and that this broker leads. Does not read from disk. */
     Map<PartitionKey, Long> measure() {
         ClusterImage image = kernel.metadata().image();
         Prefixes prefixes = Prefixes.of(image);

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The last known sizes of partitions. A partition without a leader keeps its size, so an outage gives a prefix no room. For one thread. */
+/** The last known sizes of partitions. One without a leader keeps its size, so an outage does not free up a prefix. Single-threaded. */
 final class PartitionSizes {
     private Map<PartitionKey, Long> known = Map.of();
 
-    /** Takes the reports of one round, and returns the sizes by prefix. Forgets the partitions that no prefix has. */
+    /** Applies one round of reports, and returns the sizes by prefix. Forgets partitions that are under no prefix. */
     Map<String, PrefixSize> update(Map<Prefix, List<ClusterImage.Topic>> topics, Map<PartitionKey, Long> reported) {
         Map<PartitionKey, Long> next = new HashMap<>();
         Map<String, PrefixSize> sizes = new TreeMap<>();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The limits in a backup. An import adds the prefixes that have no limits here, and changes no other prefix. */
+/** Prefix limits in a backup. An import adds the prefixes that have no limits here, and leaves all others unchanged. */
 record PortableLimits(ClusterCaller cluster) implements PortableState<Prefixes> {
     static final String KIND = "limits";
 
@@ -32,7 +32,7 @@ record PortableLimits(ClusterCaller cluster) implements PortableState<Prefixes> 
         return Prefixes.class;
     }
 
-    /** A source's topic may be older than the source's limits. Copied limits would keep the link from copying that topic. */
+    /** A source topic may predate the source's limits, which would then keep the link from mirroring it. */
     @Override
     public boolean isCopiedByLinks() {
         return false;

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A prefix of topics with its limits, as the metadata stores it. Immutable.
+ * A topic prefix with its limits, as stored in the metadata. Immutable.
  *
- * @param name how the topics' names begin; empty for all topics
- * @param limits none in the record that removes the prefix
- * @param bytesWhenFull what the topics stored when they reached their limit of bytes; 0 while they have room
+ * @param name the prefix; empty for all topics
+ * @param limits empty in the record that removes the prefix
+ * @param bytesWhenFull the topics' size when they reached their byte limit; 0 while they have room
  */
 record Prefix(String name, Map<PrefixLimit, Long> limits, long bytesWhenFull) implements ClusterRecord.OfFeature {
     static final MetadataPart.Kind KIND = new MetadataPart.Kind(72, 1, FeatureLevel.BASE);
@@ -37,12 +37,12 @@ record Prefix(String name, Map<PrefixLimit, Long> limits, long bytesWhenFull) im
         return bytesWhenFull >= limit(PrefixLimit.MAX_BYTES);
     }
 
-    /** The prefix when its topics store so many bytes. */
+    /** This prefix once its topics store this many bytes. */
     Prefix storing(long bytes) {
         return new Prefix(name, limits, bytes >= limit(PrefixLimit.MAX_BYTES) ? bytes : 0);
     }
 
-    /** As ACLs and commands write a prefix. */
+    /** The prefix as it is written in ACLs and commands. */
     String pattern() {
         return name + "*";
     }
@@ -52,7 +52,7 @@ record Prefix(String name, Map<PrefixLimit, Long> limits, long bytesWhenFull) im
         return kind.key() + " for prefix '" + pattern() + "' is " + kind.text(limit(kind));
     }
 
-    /** A message with what was asked, the limit, what the client can do, and who can change the limit. */
+    /** An error message with the request, the limit, what the client can do, and who can change the limit. */
     String refusal(String cause, PrefixLimit kind, String remedy) {
         return cause + ", but " + describe(kind) + ". " + remedy + ". An administrator can change the limit: "
                 + CheckPrefixLimits.Violation.REMEDY + " '" + pattern() + "' --" + kind.key() + " VALUE";

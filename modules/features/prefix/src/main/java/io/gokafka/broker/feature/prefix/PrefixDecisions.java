@@ -44,7 +44,10 @@ final class PrefixDecisions {
         return new Prefix(before.name(), limits, 0).storing(before.bytesWhenFull());
     }
 
-    /** Closes the prefixes that have become full, and opens those that have room again. A partition of unknown size is no proof of room. */
+    /**
+     * Closes the prefixes that have become full, and reopens those that have room again. A partition of unknown size is not evidence of
+     * room.
+     */
     static List<ClusterRecord> measured(Prefixes prefixes, Map<String, PrefixSize> sizes) {
         List<ClusterRecord> changes = new ArrayList<>();
         sizes.forEach((name, size) -> {

@@ -13,7 +13,7 @@ import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.transfer.PortableStates;
 import java.util.List;
 
-/** The limits of prefixes of topics. Provides the {@link AppendGate}. */
+/** Limits per topic prefix. Provides the {@link AppendGate}. */
 public final class PrefixFeature implements BrokerFeature {
     private static final int MAX_WARNINGS = 10;
 

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers the requests about the limits of prefixes. Safe for use by several threads. */
+/** Handles the requests for prefix limits. Thread-safe. */
 record PrefixHandlers(Kernel kernel, PrefixReport report) {
 
-    /** Bounds the memory and the time of one check. No cluster holds so many partitions. */
+    /** Bounds the memory and time of one check. No cluster has this many partitions. */
     private static final int MAX_CHECKED_PARTITIONS = 1_000_000;
 
     void addTo(RequestRouter router) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The limits of prefixes in the cluster's metadata. */
+/** The prefix limits in the cluster metadata. */
 public final class PrefixPart implements MetadataPart {
     @Override
     public Optional<MetadataPart.State> newState() {

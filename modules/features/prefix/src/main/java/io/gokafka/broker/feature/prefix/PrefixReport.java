@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Each prefix's use beside its limits, as this broker knows both. Safe for use by several threads; nothing waits. */
+/** Each prefix's usage and limits, as this broker knows them. Thread-safe and non-blocking. */
 record PrefixReport(MetadataAccess metadata, LocalSizes sizes) {
     private static final int MAX_VIOLATIONS = 10;
 

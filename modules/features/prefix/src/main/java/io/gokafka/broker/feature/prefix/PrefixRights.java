@@ -12,7 +12,7 @@ import io.gokafka.broker.security.access.FeatureRules;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who may see and change the limits of prefixes. No right on topics allows a change, so a team cannot raise its own limits. */
+/** Who may see and change prefix limits. No topic permission allows a change, so a team cannot raise its own limits. */
 final class PrefixRights {
     static final Right TO_CHANGE = Right.cluster(Operation.ALTER);
     static final Right TO_SEE_ALL = Right.cluster(Operation.DESCRIBE);
@@ -32,7 +32,7 @@ final class PrefixRights {
                                         .toList())));
     }
 
-    /** No topic's name has a star, so an ACL of a single topic shows no prefix. */
+    /** No topic name contains a star, so an ACL for a single topic reveals no prefix. */
     private static DescribePrefixLimits.Result visible(DescribePrefixLimits.Result all, Caller who) {
         return who.has(TO_SEE_ALL)
                 ? all

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 /**
  * All prefixes that have limits. Immutable.
  *
- * @param isAnyFull spares each batch a search
+ * @param isAnyFull saves a search for each batch
  */
 record Prefixes(NavigableMap<String, Prefix> byName, boolean isAnyFull) {
     static final Prefixes NONE = new Prefixes(Collections.emptyNavigableMap(), false);
 
-    /** Bounds the metadata and the series of metrics. */
+    /** Bounds the size of the metadata and the number of metric series. */
     static final int MAX_PREFIXES = 1_000;
 
     static Prefixes of(ClusterImage image) {
@@ -52,7 +52,7 @@ record Prefixes(NavigableMap<String, Prefix> byName, boolean isAnyFull) {
                 changed.values().stream().anyMatch(Prefix::isFull));
     }
 
-    /** The prefixes of a topic's name, the longest first. */
+    /** The prefixes that cover a topic, longest first. */
     List<Prefix> covering(String topic) {
         List<Prefix> found = new ArrayList<>();
         Map.Entry<String, Prefix> candidate = byName.floorEntry(topic);

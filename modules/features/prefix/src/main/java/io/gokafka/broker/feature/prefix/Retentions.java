@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How long topics keep their records under some defaults. Pure.
+ * Computes how long topics retain their records under given defaults. Pure.
  *
- * @param usual the retention of this broker's configuration file
+ * @param usual the retention in this broker's configuration file
  */
 record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
     static final String SETTING = "retention.ms";
@@ -28,8 +28,8 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
             "message.timestamp.after.max.ms");
 
     /**
-     * The longest retention on any broker, in milliseconds; {@link Long#MAX_VALUE} for no limit. A topic that is only compacted has 0: the topic
-     * holds a state, such as a changelog or schedules, and no retention applies.
+     * The longest retention on any broker, in milliseconds; {@link Long#MAX_VALUE} if unlimited. It is 0 for a compact-only topic, which
+     * holds state such as a changelog or schedules, and has no retention.
      */
     long longest(Map<String, String> configs) {
         return defaults.byBroker().keySet().stream()
@@ -37,7 +37,7 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
                 .reduce(on(Optional.empty(), configs), Math::max);
     }
 
-    /** By setting, how much longer than its retention a topic keeps records, by the defaults of the cluster. */
+    /** For each setting, how long it extends a topic's retention, given the cluster's defaults. */
     Map<String, Long> extensions(Map<String, String> configs) {
         return extensions(config(Optional.empty(), configs));
     }
@@ -58,7 +58,7 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
                 : extensions(config).values().stream().reduce(config.retention().maxAgeMillis(), Retentions::sum);
     }
 
-    /** How much longer other settings keep a record: a delay, and later segment rolls or later timestamps than the defaults allow. */
+    /** How long other settings extend retention: a delivery delay, and later segment rolls or timestamps than the defaults allow. */
     private static Map<String, Long> extensions(TopicConfig config) {
         TopicConfig.Timestamps times = config.timestamps();
         Map<String, Long> extensions = new TreeMap<>(Map.of(

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** The metadata's leader tells a broker the last sums by prefix. The broker answers with the sizes of the partitions that it leads. */
+/**
+ * The metadata leader sends a broker the latest totals by prefix, and the broker responds with the sizes of the partitions that it leads.
+ */
 final class SizeExchange {
     static final PeerRequest<Map<String, PrefixSize>, Map<PartitionKey, Long>> REQUEST = new PeerRequest<>(
             "prefix.sizes",

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * On the metadata's leader, adds up what each prefix stores, and commits which prefixes are full. Without limits, no broker is asked.
+ * Runs on the metadata leader: totals each prefix's size, and commits which prefixes are full. Sends no requests if there are no limits.
  *
- * <p>Threading: for one worker; blocks.
+ * <p>Threading: one worker; blocks.
  */
 final class SizePoller {
     static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ final class SizePoller {
     void pass() throws InterruptedException {
         boolean isNeeded = !Prefixes.of(cluster.image()).isEmpty() && cluster.leads();
         if (!isNeeded || term != cluster.term()) {
-            // Another leader may have seen later sizes.
+            // Another leader may have seen newer sizes.
             partitions.clear();
             sums = Map.of();
             term = cluster.term();
@@ -52,7 +52,7 @@ final class SizePoller {
         }
     }
 
-    /** A replaced leader may report a partition too. The larger size counts. */
+    /** A deposed leader may also report a partition. The larger size wins. */
     private Map<PartitionKey, Long> collect() throws InterruptedException {
         Kernel kernel = cluster.kernel();
         List<BrokerId> others = cluster.image().brokers().stream()

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** Remembers and logs why producers were refused, because kcat and other clients show only an error's code. Safe for use by several threads. */
+/** Remembers and logs why producers were rejected, because kcat and other clients only show the error code. Thread-safe. */
 final class RecentRefusals {
     private static final System.Logger LOG = System.getLogger(RecentRefusals.class.getName());
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ final class RecentRefusals {
         }
     }
 
-    /** The message of a partition's last refusal; empty without a recent refusal. */
+    /** The message of a partition's last rejection; empty if there was none recently. */
     synchronized String of(TopicPartition partition) {
         Refusal refusal = last.get(partition);
         return refusal == null || refusal.shownUntil().passed() ? "" : refusal.message();

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** Checks the batches of schedule topics. Safe for use by several threads. */
+/** Checks the batches of schedule topics. Thread-safe. */
 final class ScheduleCheck implements AppendCheck {
 
     /** Short, because a large compressed batch is checked on a thread that all topics share. */

@@ -66,7 +66,7 @@ public final class ScheduleFeature implements BrokerFeature {
                                 + "' in topic '" + r.topic() + "'"));
     }
 
-    /** The schedules travel with their topics. */
+    /** Schedules are exported with their topics. */
     @Override
     public FeatureState state() {
         return FeatureState.NONE;

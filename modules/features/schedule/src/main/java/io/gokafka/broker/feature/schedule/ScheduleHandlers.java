@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Answers {@link ListSchedules} and {@link CancelSchedule}. Safe for use by several threads; blocks. */
+/** Handles {@link ListSchedules} and {@link CancelSchedule}. Thread-safe; blocks. */
 record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, RecentRefusals refusals) {
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -107,7 +107,7 @@ record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, Recent
                 wasInTime ? CancelSchedule.Outcome.CANCELLED : CancelSchedule.Outcome.UNCERTAIN);
     }
 
-    /** A deposed leader would miss the latest records. The search for the latest offset proves the leadership. */
+    /** A deposed leader would miss the latest records. Looking up the latest offset confirms leadership. */
     private Scheduler provenLeader(ClusterImage.Topic topic, int partition) {
         Scheduler scheduler = schedulers.require(topic, partition);
         var _ = scheduler.log().log().reader().offset(new ListOffsets.Query.Latest());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The metrics and the warnings about the partitions that this broker leads. Safe for use by several threads; nothing waits. */
+/** Metrics and warnings for the partitions that this broker leads. Thread-safe and non-blocking. */
 record ScheduleReports(Schedulers schedulers) implements FeatureMetrics {
     @Override
     public void writeTo(Exposition out, Collected cluster) {
@@ -47,7 +47,7 @@ record ScheduleReports(Schedulers schedulers) implements FeatureMetrics {
                 Integer.toString(status.partition().partition()))));
     }
 
-    /** Names no topic, because the reader may lack the right to see the topic. */
+    /** Names no topic, because the reader may not be allowed to see it. */
     List<String> warnings() {
         return schedulers.statuses().stream().anyMatch(ScheduleStatus::isBlocked)
                 ? List.of(

@@ -5,9 +5,9 @@ import io.gokafka.api.memory.MemoryBudget;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/** A map that forgets the entries which were used least recently. Safe for use by several threads; never waits for long. */
+/** A least-recently-used cache, bounded by weight. Thread-safe; never waits for long. */
 final class BoundedCache<K, V> {
-    /** So that tiny entries are bounded too. */
+    /** The minimum weight of an entry, so that tiny entries are bounded too. */
     private static final int ENTRY_WEIGHT = 256;
 
     private record Entry<V>(V value, long weight) {}
@@ -15,7 +15,7 @@ final class BoundedCache<K, V> {
     private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final MemoryBudget memory;
 
-    /** Weights count as bytes of the heap. */
+    /** Weights are heap sizes in bytes. */
     BoundedCache(long maxWeight) {
         this.memory =
                 MemoryAccount.HEAP.pooled("registry-cache", Math.min(maxWeight, MemoryAccount.HEAP.partOfHeap(32)));
@@ -25,7 +25,7 @@ final class BoundedCache<K, V> {
         return Optional.ofNullable(entries.get(key)).map(Entry::value);
     }
 
-    /** The newest entry always stays, whatever it weighs. */
+    /** The newest entry always stays, however large it is. */
     synchronized void put(K key, V value, long valueWeight) {
         remove(key);
         entries.put(key, new Entry<>(value, valueWeight + ENTRY_WEIGHT));

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Answers look-ups by id or GUID on any broker: from the broker's replica, or else from what the registry's leader has told the broker.
+ * Looks up schemas by ID or GUID on any broker, in its replica or else in a cache of the registry leader's responses.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class KnownSchemas implements SchemaDirectory {
     private static final int CACHED_CHARACTERS = 16 << 20;
 
-    /** A broker without a replica learns of a deletion after this time. */
+    /** The longest that a broker without a replica takes to learn of a deletion. */
     private static final Duration FRESH = Duration.ofMinutes(1);
 
-    /** A replica is given this long to replay a deletion that went through its broker. */
+    /** How long a replica gets to replay a deletion that went through its broker. */
     private static final Duration AFTER_DELETION = Duration.ofSeconds(2);
 
     private record Told(DescribeSchema.Result schema, long atNanos) {}
@@ -62,14 +62,14 @@ final class KnownSchemas implements SchemaDirectory {
         return confirm(key, RequestContext.LOCAL);
     }
 
-    /** The answer to a request, if this broker can give it without waiting. */
+    /** The response to a request, if this broker can give it without waiting. */
     Optional<DescribeSchema.Result> answerAtOnce(DescribeSchema request) {
         return request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS || isWithin(AFTER_DELETION, deletedAtNanos)
                 ? Optional.empty()
                 : known(request.key()).map(schema -> trimmed(schema, request));
     }
 
-    /** The leader's answer to a request. Blocks. */
+    /** The leader's response to a request. Blocks. */
     DescribeSchema.Result answer(DescribeSchema request, RequestContext context) throws InterruptedException {
         Optional<DescribeSchema.Result> found = request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS
                 ? confirm(request.key(), context)
@@ -77,13 +77,13 @@ final class KnownSchemas implements SchemaDirectory {
         return trimmed(found.orElseThrow(() -> Queries.unknown(request.key())), request);
     }
 
-    /** A client has deleted versions through this broker, and expects not to find them here. */
+    /** Call when a client has deleted versions through this broker, and so expects not to find them here. */
     void deleted() {
         deletedAtNanos = nanoTime.getAsLong();
         told.clear();
     }
 
-    /** An id never changes its meaning, so an old answer is better than none. */
+    /** An ID never changes its meaning, so a stale response is better than none. */
     private Optional<DescribeSchema.Result> confirmOrRecall(SchemaKey key, RequestContext context)
             throws InterruptedException {
         try {
@@ -91,7 +91,7 @@ final class KnownSchemas implements SchemaDirectory {
         } catch (RequestException e) {
             DescribeSchema.Result recalled =
                     replicated(key).or(() -> told.get(key).map(Told::schema)).orElseThrow(() -> e);
-            remember(key, recalled); // else each look-up would wait for the leader
+            remember(key, recalled); // otherwise every lookup would wait for the leader
             return Optional.of(recalled);
         }
     }
@@ -113,7 +113,7 @@ final class KnownSchemas implements SchemaDirectory {
         }
     }
 
-    /** Beside a replica, an entry would outlive the id's deletion. */
+    /** On a broker with a replica, a cached entry would outlive the ID's deletion. */
     private void remember(SchemaKey key, DescribeSchema.Result schema) {
         if (RegistryPartition.in(hosted).isEmpty()) {
             long weight = SchemaParser.characters(schema.schema(), schema.dependencies())

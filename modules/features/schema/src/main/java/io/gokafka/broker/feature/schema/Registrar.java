@@ -32,11 +32,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Registers, looks up and checks schemas on the registry's leader. It parses and compares between its visits to the state's thread.
+ * Registers, looks up and checks schemas on the registry's leader. Parsing and comparing happen between its calls to the state's thread.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  *
- * @param recoveries how often the cluster or the registry's partition was recovered
+ * @param recoveries how often the cluster or the registry's partition has been recovered
  * @param nanoTime a monotonic clock
  */
 record Registrar(
@@ -46,7 +46,7 @@ record Registrar(
         String clusterId,
         InstantSource clock,
         LongSupplier nanoTime) {
-    /** No comparison begins later than this after the schema was parsed. */
+    /** No comparison starts later than this after the schema was parsed. */
     static final Duration CHECK_TIME = Duration.ofSeconds(4);
 
     /** No more versions are compared once there are this many conflicts. */
@@ -57,7 +57,7 @@ record Registrar(
         return register(request, registry, client, false);
     }
 
-    /** Imports a version with its id, whatever the subject's mode. */
+    /** Imports a version with its ID, regardless of the subject's mode. */
     RegisterSchema.Result copy(RegisterSchema request, Registry registry) throws InterruptedException {
         return register(request, registry, RequestContext.LOCAL, true);
     }
@@ -111,7 +111,9 @@ record Registrar(
         return parser.parse(request.schema(), resolution, Sender.of(request, resolution), client);
     }
 
-    /** Tells the candidate which of some schemas have its resolved identity. The parser keeps the identities, so a second try gets further. */
+    /**
+     * Records in the candidate which of these schemas share its resolved identity. The parser caches identities, so a retry gets further.
+     */
     private SchemaParser.Parsed resolve(
             SchemaParser.Parsed parsed, List<StoredSchema> schemas, long deadline, RequestContext client) {
         Candidate candidate = parsed.candidate();
@@ -171,8 +173,8 @@ record Registrar(
     }
 
     /**
-     * Confluent's Java deserializers, as in Kafka Connect, fetch a text by its id, print the text in their own order, and look its version
-     * up among the deleted versions too. Serializers look their id up without deleted versions, so no record gets its id from here.
+     * Confluent's Java deserializers, as used in Kafka Connect, fetch a schema by ID, print it in their own order, and look up its version,
+     * including deleted ones. Serializers exclude deleted versions from their lookup, so no record gets its ID from here.
      */
     private Optional<FindSchemaVersion.Result> findInAnyOrder(
             String subject, SchemaParser.Parsed parsed, Registry registry, RequestContext client)
@@ -204,7 +206,7 @@ record Registrar(
         return new CheckSchema.Result(comparisons.level(), conflicts(parsed, comparisons, deadline(), client));
     }
 
-    /** One conflict decides, so the search for more may end early. Without a conflict, every comparison must be made. */
+    /** One conflict settles the result, so the search for more may stop early. Without a conflict, every comparison must run. */
     private List<SchemaConflict> conflicts(
             SchemaParser.Parsed parsed, Comparisons comparisons, long deadline, RequestContext client) {
         List<SchemaConflict> conflicts = new ArrayList<>();

@@ -6,19 +6,19 @@ import io.gokafka.broker.state.Decision;
 import java.util.function.Function;
 
 /**
- * The registry's state as its leader has it. Every answer and every refusal is confirmed by a majority.
+ * The registry's state on its leader. Every response and rejection is confirmed by a majority.
  *
- * <p>Threading: safe for use by several threads. Both methods block; their functions run on the state's thread and must be quick. Failure:
- * {@link RequestException}, with {@code NOT_LEADER} when another replica leads or may lead.
+ * <p>Threading: thread-safe. Both methods block, and their functions run on the state's thread and must be fast. Errors: {@link
+ * RequestException}, with {@code NOT_LEADER} if another replica is or may be the leader.
  */
 interface Registry {
-    /** Reads the state with every change that was answered before the call. */
+    /** Reads a state that includes every change acknowledged before the call. */
     <T> T read(Function<SchemasState, T> query) throws InterruptedException;
 
-    /** Decides, one decision after the other, and returns when the decision's records are committed. */
+    /** Runs a decision after all earlier ones, and returns once its records are committed. */
     <T> T decide(Function<SchemasState, Decision<T>> operation) throws InterruptedException;
 
-    /** Changes with each committed change. It is this replica's view, and is not confirmed. */
+    /** A value that changes with each committed change. It is this replica's unconfirmed view. */
     default String revision() {
         return "none";
     }

@@ -7,18 +7,18 @@ import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 
-/** One step of an import, which the registry's leader makes. Each step can be repeated. */
+/** One step of an import, executed by the registry's leader. Every step is idempotent. */
 sealed interface RegistryChange {
-    /** Adds a version with its id; or, for a trial, only refuses what the addition would refuse. */
+    /** Adds a version with its ID or, as a dry run, only checks that it could be added. */
     record Add(ListSchemas.Entry entry, boolean isTrial) implements RegistryChange {}
 
-    /** Deletes a copied version. */
+    /** Deletes an imported version. */
     record Delete(ListSchemas.Entry entry, boolean permanent) implements RegistryChange {}
 
     /** Sets a subject's settings. */
     record Configure(String subject, SchemaSettings settings) implements RegistryChange {}
 
-    /** New schemas get ids above this one. */
+    /** Makes new schemas get IDs above this one. */
     record SkipIds(int lastId) implements RegistryChange {}
 
     default byte[] toBytes() {

@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The bytes in which a registry's content goes to another cluster. Later versions must go on reading these bytes. Pure. */
+/** The format in which a registry's content is exported to another cluster or a backup. Later versions must keep reading it. Pure. */
 final class RegistryCodec {
     /**
-     * One part of an export. Only the first part has settings.
+     * One part of an export. Only the first has settings.
      *
-     * @param next the name of the next part; empty after the last part
+     * @param next the name of the next part; empty for the last
      */
     record Page(RegistryContent content, Optional<String> next) {}
 

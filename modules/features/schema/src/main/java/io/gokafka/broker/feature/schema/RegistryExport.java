@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Exports the registry in pages, as far as a reader has the rights. Safe for use by several threads; blocks. */
+/** Exports the registry in pages, limited to what the reader may see. Thread-safe; blocks. */
 record RegistryExport(ClusterCaller cluster, RegistryLeader leader) {
     /** See {@link PortableState#export}. */
     byte[] export(String part, RequestContext reader) throws InterruptedException {
@@ -37,7 +37,7 @@ record RegistryExport(ClusterCaller cluster, RegistryLeader leader) {
         RegistryContent first = page.content();
         Predicate<ListSchemas.Entry> mayRead =
                 entry -> who.has(Right.subject(Operation.READ, entry.version().subject()));
-        // The next part's name has a subject. So a page ends at a version that the reader may read.
+        // The next part's name includes a subject, so a page must end at a version that the reader may see.
         int unread = 0;
         List<ListSchemas.Entry> readable;
         while (true) {
@@ -70,13 +70,13 @@ record RegistryExport(ClusterCaller cluster, RegistryLeader leader) {
                 .data();
     }
 
-    /** The leader is confirmed first, so that the revision covers each registration that was answered. */
+    /** Leadership is confirmed first, so that the revision covers every acknowledged registration. */
     private static byte[] revision(Registry registry) throws InterruptedException {
         var _ = registry.read(_ -> true);
         return registry.revision().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The revision is taken first, so that the page has all that the revision stands for. */
+    /** The revision is read first, so that the page has everything that it covers. */
     private static byte[] page(Registry registry, Optional<ListSchemas.Position> after) throws InterruptedException {
         String revision = registry.revision();
         return RegistryCodec.write(registry.read(state -> {
@@ -111,7 +111,7 @@ record RegistryExport(ClusterCaller cluster, RegistryLeader leader) {
         return Optional.of(new ListSchemas.Position(words[1], Integer.parseInt(words[0])));
     }
 
-    /** Puts the pages together. A schema that many subjects share is kept once. */
+    /** Merges the pages. A schema that many subjects share is kept once. */
     static RegistryContent read(PortableState.Exported exported, long maxCharacters) throws InterruptedException {
         RegistryCodec.Page page = RegistryCodec.readPage(exported.part(PortableState.WHOLE));
         RegistryContent first = page.content();

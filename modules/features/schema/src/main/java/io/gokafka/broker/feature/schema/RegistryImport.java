@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes this registry follow another one. It looks for clashes first, and imports nothing while there is one. It never changes what an id means.
- * For one thread and one use.
+ * Makes this registry follow another. It checks for conflicts first, imports nothing while there are any, and never changes what an ID
+ * means. Single-threaded and single use.
  */
 final class RegistryImport {
     private static final String CLASH =
@@ -41,7 +41,7 @@ final class RegistryImport {
 
     private static final String REPLACED = ".replaced";
 
-    /** Has the registry's leader make a step. Throws {@link RequestException}. */
+    /** Runs a step on the registry's leader. Throws {@link RequestException}. */
     interface Leader {
         void make(RegistryChange change) throws InterruptedException;
     }
@@ -60,7 +60,7 @@ final class RegistryImport {
     /** The source's versions that are stored under another name. */
     private final Set<Position> setAside = new HashSet<>();
 
-    /** {@code equal} remembers the versions that were found equal; see {@link #digest}. */
+    /** {@code equal} caches the versions that were found equal; see {@link #digest}. */
     RegistryImport(RegistryContent there, RegistryContent here, ImportTerms terms, Leader leader, Set<String> equal) {
         this.there = there;
         this.here = here;
@@ -111,7 +111,7 @@ final class RegistryImport {
                         name(entry)));
     }
 
-    /** Whether the source has given a copied version's number to another schema, and no reference names that number. */
+    /** Whether the source has reused an imported version's number for another schema, and no reference names that number. */
     private boolean isReplaceable(Entry entry) {
         Entry other = thereByName.get(entry.position());
         return other != null
@@ -123,7 +123,9 @@ final class RegistryImport {
                         .noneMatch(entry.position()::equals);
     }
 
-    /** Copied records may use both ids. The source's schema gets the version's number, unless a promoted topic may use that version. */
+    /**
+     * Mirrored records may use both IDs. The source's schema gets the version number, unless a promoted topic may be using that version.
+     */
     private void replace(Entry own) throws InterruptedException {
         Entry theirs = Objects.requireNonNull(thereByName.get(own.position()));
         if (!terms.promoted().isEmpty()) {
@@ -140,7 +142,7 @@ final class RegistryImport {
         }
     }
 
-    /** Keeps a schema readable by its id, as a deleted version of another subject. */
+    /** Keeps a schema readable by its ID, as a deleted version of another subject. */
     private boolean addAside(Entry entry) throws InterruptedException {
         SchemaVersion v = entry.version();
         Entry aside = new Entry(
@@ -161,7 +163,7 @@ final class RegistryImport {
             if (!isReplaceable(sameName)) {
                 add(Finding.Kind.OBSTACLE, CLASH, name(sameName) + " has ID " + id + " in the source");
             }
-            // Any other clash of this id is refused when the version is added.
+            // Any other conflict on this ID is rejected when the version is added.
         } else if (sameId != null && !references(entry).allMatch(this::isHere)) {
             noteIdClash(entry, sameId);
         } else if (id <= here.lastId()
@@ -180,7 +182,7 @@ final class RegistryImport {
         }
     }
 
-    /** A deleted id keeps its meaning, so deleting does not help here. */
+    /** A deleted ID keeps its meaning, so deleting does not help here. */
     private void noteIdClash(Entry entry, Entry sameId) {
         add(
                 Finding.Kind.OBSTACLE,
@@ -198,7 +200,7 @@ final class RegistryImport {
             if (setAside.contains(entry.position()) || (isPresent && (isKnownEqual(entry) || terms.isDryRun()))) {
                 continue;
             }
-            // A version of this name with another id would be another schema than the source means.
+            // A version with this name but another ID would not be the schema that the source means.
             if (!references(entry).allMatch(this::isHere)) {
                 add(
                         Finding.Kind.MISSING,
@@ -213,7 +215,7 @@ final class RegistryImport {
         }
     }
 
-    /** A version that the source has deleted stays readable by its id, because copied records may use that id. */
+    /** A version that the source has deleted stays readable by ID, because mirrored records may use it. */
     private void deleteSoftly() throws InterruptedException {
         List<Entry> all = hereByName.values().stream()
                 .sorted(Comparator.comparingInt(entry -> entry.version().version()))
@@ -248,7 +250,7 @@ final class RegistryImport {
                         && !told.contains(subject)
                         && !there.settings().containsKey(subject));
         if (!terms.promoted().isEmpty()) {
-            // The source may clean up or lock the subjects of topics that have left it.
+            // The source may delete or lock the subjects of topics that have migrated away.
             wantedSettings
                     .keySet()
                     .removeIf(subject -> terms.promoted().stream().anyMatch(topic -> subject.startsWith(topic + "-")));
@@ -277,7 +279,7 @@ final class RegistryImport {
         });
     }
 
-    /** A source is often made read-only for a move, and tells its defaults as settings. Neither is copied, and nor is the mode of an import. */
+    /** A source is often made read-only for a migration, and reports its defaults as settings. Neither is imported, nor is import mode. */
     private static Map<String, SchemaSettings> followed(Map<String, SchemaSettings> all) {
         Map<String, SchemaSettings> followed = new TreeMap<>();
         all.forEach((subject, set) -> followed.put(
@@ -295,7 +297,7 @@ final class RegistryImport {
         return followed;
     }
 
-    /** Makes a step, or notes it in a dry run. False when the registry has refused. */
+    /** Runs a step, or records it in a dry run. Returns false if the registry rejected it. */
     private boolean make(RegistryChange change, Entry entry, Finding.Kind whenNotPermitted)
             throws InterruptedException {
         if (terms.isDryRun()) {
@@ -309,7 +311,7 @@ final class RegistryImport {
             return true;
         } catch (RequestException e) {
             requireRefusal(e);
-            // A schema that this registry cannot take leaves its id unused, so no record is misread.
+            // A schema that this registry cannot accept leaves its ID unused, so no record is misread.
             boolean isInvalid =
                     e.code() != ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED && e.code() != ErrorCode.SCHEMA_REFERENCED;
             refused(isInvalid ? Finding.Kind.MISSING : whenNotPermitted, entry, e);
@@ -335,7 +337,7 @@ final class RegistryImport {
         findings.add(Finding.of(kind, text, item));
     }
 
-    /** Whether a version has the source's id here. */
+    /** Whether a version has the same ID here as on the source. */
     private boolean isHere(Position name) {
         Entry own = hereByName.get(name);
         Entry other = thereByName.get(name);
@@ -378,7 +380,7 @@ final class RegistryImport {
                 .number(version.id()));
     }
 
-    /** Stands for a version with its text. */
+    /** Identifies a version together with its text. */
     private static String digest(Entry entry) {
         return Marks.of(RegistryCodec.write(new ByteWriter(), entry));
     }

@@ -21,20 +21,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Has a request answered by the registry's leader: here, or by another broker. While there is no leader, it waits and tries again.
+ * Runs a request on the registry's leader, which may be this broker or another. Waits and retries while there is no leader.
  *
- * <p>Before the first change, {@code __schemas} does not exist. The leader of the metadata then confirms that, and answers from an empty
- * registry. So questions and refused changes create no topic.
+ * <p>{@code __schemas} does not exist before the first change. Until then, the metadata leader confirms its absence and responds from an
+ * empty registry, so reads and rejected changes create no topic.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 final class RegistryLeader {
     static final String PURPOSE = "schemas";
 
-    /** Shorter than the request timeout of the Java client. */
+    /** Shorter than the Java client's request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    /** A leader that is cut off from this broker is not waited for much longer than it takes to elect another. */
+    /** An unreachable leader is awaited for little longer than it takes to elect another. */
     private static final Duration ONE_TRY = Duration.ofSeconds(7);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -42,7 +42,7 @@ final class RegistryLeader {
     /**
      * What the leader does.
      *
-     * @param <R> the answer
+     * @param <R> the response type
      */
     interface Action<R> {
         R run(Registry registry) throws InterruptedException;
@@ -57,10 +57,10 @@ final class RegistryLeader {
     }
 
     /**
-     * Has a request answered.
+     * Runs a request on the leader.
      *
-     * @param context who asks; the request of another broker is not passed on once more
-     * @throws RequestException when the request is refused, or no leader was found in time
+     * @param context the caller. A request from another broker is not forwarded again
+     * @throws RequestException if the request is rejected, or no leader is found in time
      */
     <R extends Response> R apply(Request<R> request, RequestContext context, Action<R> action)
             throws InterruptedException {
@@ -101,7 +101,7 @@ final class RegistryLeader {
         return kernel.caller().ask(leader, request, ONE_TRY);
     }
 
-    /** A second deletion would fail, or hit another version. Every other request can be repeated when its outcome is unknown. */
+    /** A second deletion would fail or hit another version. All other requests can be retried after an unknown outcome. */
     private static boolean isWorthAnotherTry(Request<?> request, ErrorCode code) {
         return switch (code) {
             case NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
@@ -117,7 +117,7 @@ final class RegistryLeader {
                 "the schema registry currently has no leader and needs a majority of its brokers to elect one; try again");
     }
 
-    /** The registry of a cluster without the topic, on the leader of the metadata. */
+    /** The registry on the metadata leader, while the topic does not exist. */
     private final class Uncreated implements Registry {
         @Override
         public <T> T read(Function<SchemasState, T> query) throws InterruptedException {
@@ -138,7 +138,7 @@ final class RegistryLeader {
                 return decision.answer();
             }
             kernel.topicCreation().ensureInternal(SchemasState.TOPIC, RequestContext.LOCAL);
-            throw noLeader(); // the next try finds the topic's leader, which decides again
+            throw noLeader(); // the next attempt finds the topic's leader, which decides again
         }
     }
 }

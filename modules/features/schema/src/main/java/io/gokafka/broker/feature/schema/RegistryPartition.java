@@ -30,10 +30,10 @@ import java.util.function.Function;
 /**
  * This broker's replica of {@code __schemas}, with the state machine that replays it.
  *
- * <p>Lifecycle: {@link #open}, {@link Replica#open}, {@link #close}. Threading: safe for use by several threads.
+ * <p>Lifecycle: {@link #open}, {@link Replica#open}, {@link #close}. Threading: thread-safe.
  */
 final class RegistryPartition implements HostedPartition, Registry {
-    /** Ids are shared by all subjects, so all decisions wait for each other. */
+    /** All subjects share one ID space, so all decisions are serialized. */
     private static final String KEY = "registry";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -57,13 +57,13 @@ final class RegistryPartition implements HostedPartition, Registry {
         replica.addListener(machine);
     }
 
-    /** Restores the state from its snapshot. Blocks. Leaves the store closed when it throws. */
+    /** Opens the store and restores the state from its snapshot. Blocks. Leaves the store closed if it throws. */
     static RegistryPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
         ReplicaStore store = storage.open(id, config);
         try {
             return new RegistryPartition(name, Replica.create(id, store));
         } catch (RuntimeException e) {
-            store.close(); // so that a damaged store can be set aside
+            store.close(); // so that a corrupt store can be quarantined
             throw e;
         }
     }
@@ -75,7 +75,7 @@ final class RegistryPartition implements HostedPartition, Registry {
                 .map(RegistryPartition.class::cast);
     }
 
-    /** A schema as far as this replica has replayed the log. Never waits. */
+    /** Looks up a schema in what this replica has replayed. Never waits. */
     Optional<DescribeSchema.Result> known(SchemaKey key) {
         return state.published(key);
     }
@@ -99,7 +99,7 @@ final class RegistryPartition implements HostedPartition, Registry {
         return replica.id().value() + " " + replica.role().term() + " " + reader.highWatermark();
     }
 
-    /** Waits for a state machine's answer. A request that has not begun by the end of the wait never begins. */
+    /** Waits for a state machine's response. A request that has not started by the timeout never starts. */
     static <T> T await(CompletableFuture<T> answer, ErrorCode whenLate) throws InterruptedException {
         try {
             return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -134,7 +134,7 @@ final class RegistryPartition implements HostedPartition, Registry {
 
     @Override
     public void reconfigure(TopicConfig config) {
-        // The state machine decides what the log keeps; the settings of topics do not apply.
+        // The state machine decides what the log retains, so topic settings do not apply.
     }
 
     @Override

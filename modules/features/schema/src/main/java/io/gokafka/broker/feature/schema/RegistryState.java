@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The schema registry as portable state. Safe for use by several threads. */
+/** The schema registry as portable state. Thread-safe. */
 final class RegistryState implements PortableState<RegistryContent> {
     private static final int MAX_REMEMBERED = 200_000;
 
@@ -33,7 +33,7 @@ final class RegistryState implements PortableState<RegistryContent> {
     private final Registrar registrar;
     private final RegistryExport export;
 
-    /** The other registries' versions that the leader has found equal, although the texts differ. An id's meaning never changes. */
+    /** Versions of other registries that the leader has found equal although their texts differ. An ID's meaning never changes. */
     private final Set<String> equal = ConcurrentHashMap.newKeySet();
 
     RegistryState(ClusterCaller cluster, RegistryLeader leader, Registrar registrar) {
@@ -58,7 +58,7 @@ final class RegistryState implements PortableState<RegistryContent> {
         return export.export(part, reader);
     }
 
-    /** The registry's leader answers. */
+    /** The registry's leader responds. */
     @Override
     public boolean readsMetadata() {
         return false;
@@ -122,7 +122,7 @@ final class RegistryState implements PortableState<RegistryContent> {
         };
     }
 
-    /** Decides, and stores nothing. */
+    /** Runs decisions without storing them. */
     private record Trial(Registry registry) implements Registry {
         @Override
         public <T> T read(Function<SchemasState, T> query) throws InterruptedException {

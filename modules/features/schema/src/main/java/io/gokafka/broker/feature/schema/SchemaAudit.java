@@ -9,7 +9,7 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.security.access.Changes;
 import java.util.StringJoiner;
 
-/** The requests about schemas, in words for the audit log. The line's right names the subject. No text has a schema. Pure. */
+/** Formats schema requests for the audit log. The line's permission names the subject, and schema texts are never logged. Pure. */
 final class SchemaAudit {
     private SchemaAudit() {}
 

@@ -60,7 +60,7 @@ public final class SchemaFeature implements BrokerFeature {
         return new RegistryOnBroker(settings, new CompletableFuture<>());
     }
 
-    /** The port listens before the feature is installed, so the parser comes later. */
+    /** The port starts listening before the feature is installed, so the parser is supplied later. */
     private record RegistryOnBroker(Settings settings, CompletableFuture<SchemaParser> parser)
             implements Instance, RestFormats {
         @Override
@@ -80,7 +80,7 @@ public final class SchemaFeature implements BrokerFeature {
             parser.complete(new SchemaParser(context.find(SchemaFormats.class).orElseThrow()));
             FairShares shares = kernel.metadata().fairShares();
             Capacity capacity = new Capacity(SchemaKeys.maxBytes(settings), shares.of(ResourceType.SUBJECT));
-            // The registry has one partition, so its snapshot takes as much again.
+            // The registry has one partition, so a snapshot doubles its memory.
             shares.countHeap(() -> RegistryPartition.in(kernel.hosted())
                     .map(registry -> 2 * registry.stats().bytes())
                     .orElse(0L));
@@ -132,7 +132,7 @@ public final class SchemaFeature implements BrokerFeature {
         }
     }
 
-    /** The term counts them: an unclean election adds 2^16, and a recovery of the cluster adds 2^20. */
+    /** They are counted in the term: an unclean election adds 2^16, and a cluster recovery 2^20. */
     private static int uncleanElections(LocalPartitions hosted) {
         long term = hosted.find(SchemasState.TOPIC, 0)
                 .map(partition -> partition.replica().role().term())

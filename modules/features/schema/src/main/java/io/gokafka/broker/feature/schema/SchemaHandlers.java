@@ -26,7 +26,7 @@ import io.gokafka.broker.state.Decision;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Says for each request of the registry what its leader does. */
+/** Maps each registry request to what the leader does for it. */
 record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar registrar, KnownSchemas known) {
     void addAll() {
         router.addBlocking(
@@ -50,7 +50,7 @@ record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar reg
         addDeletion(DeleteSchemaVersion.class, Deletions::delete);
     }
 
-    /** A known id or GUID takes no thread. */
+    /** A lookup of a known ID or GUID needs no thread. */
     private void addLookUpById() {
         BlockingHandler<DescribeSchema, DescribeSchema.Result> askLeader = known::answer;
         router.add(

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The settings of the schema registry. */
 public final class SchemaKeys {
-    /** Where the REST API listens; empty for nowhere. */
+    /** The REST API's listen address; empty if it is disabled. */
     public static final ConfigKey<Optional<HostPort>> ADDRESS = new ConfigKey<>(
             "registry-addr",
             "",
@@ -29,7 +29,7 @@ public final class SchemaKeys {
 
     private SchemaKeys() {}
 
-    /** The limit of the registry in bytes. The default would not fit a small heap. */
+    /** The registry's size limit in bytes. The default is lowered for a small heap. */
     static long maxBytes(Settings settings) {
         long bytes = settings.get(MAX_BYTES);
         return settings.isSet(MAX_BYTES) ? bytes : Math.min(bytes, MemoryAccount.HEAP.partOfHeap(8));

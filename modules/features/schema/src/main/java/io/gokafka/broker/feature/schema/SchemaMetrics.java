@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.schema;
 import io.gokafka.broker.hosting.LocalPartitions;
 import io.gokafka.broker.http.Exposition;
 
-/** The size of the schema registry. Each broker with a replica tells it. */
+/** The size of the schema registry, reported by every broker with a replica. */
 final class SchemaMetrics {
     private SchemaMetrics() {}
 

@@ -28,12 +28,12 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Runs the schema formats on platform threads, in turns between users, and keeps the schemas that were parsed last.
+ * Runs the schema formats on platform threads, scheduled fairly between users, and caches recently parsed schemas.
  *
- * <p>Threading: safe for use by several threads; blocks. Failure: {@link RequestException}.
+ * <p>Threading: thread-safe; blocks. Errors: {@link RequestException}.
  */
 final class SchemaParser {
-    /** Not the threads of other requests: one comparison may take a second. */
+    /** Separate from other requests' threads, because one comparison may take a second. */
     private static final CpuThreads THREADS =
             new CpuThreads("schema checks", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4), 1024);
 
@@ -53,7 +53,7 @@ final class SchemaParser {
 
     private record Resolved(int id, UUID guid, boolean normalize) {}
 
-    /** With the text, because an unclean election of the registry's leader can lose an id. */
+    /** Includes the text, because an unclean election of the registry's leader can lose an ID. */
     private record Stored(int id, SchemaDefinition schema) {}
 
     /** A client's schema: what the registry stores, and what it compares. */
@@ -104,7 +104,7 @@ final class SchemaParser {
         return new Parsed(new Candidate(resolution, content, flaw, resolved, otherForm, Map.of()), schema);
     }
 
-    /** Whether a text declares the entry of a map before another message. Only then do the two normalizations differ. */
+    /** Whether a text declares a map entry before another message. Only then do the two normalizations differ. */
     private static boolean declaresEntries(ParsedSchema schema) {
         return !schema.normalized().text().equals(schema.normalizedByClient().text());
     }
@@ -153,7 +153,7 @@ final class SchemaParser {
         return compute(client, schema::unorderedIdentity);
     }
 
-    /** The same for a stored schema. */
+    /** The unordered identity of a stored schema. */
     String unorderedIdentity(StoredSchema stored, RequestContext client) {
         return compute(
                 client,
@@ -161,7 +161,7 @@ final class SchemaParser {
                         .unorderedIdentity());
     }
 
-    /** The resolved identity that a stored text would have if a client sent it. Empty also for a text that no longer parses. */
+    /** The resolved identity that a stored text would have if a client sent it. Also empty if the text no longer parses. */
     Optional<String> resolvedIdentity(StoredSchema stored, boolean normalize, RequestContext client) {
         Resolved key = new Resolved(stored.id(), stored.guid(), normalize);
         return resolvedIdentities.get(key).orElseGet(() -> {
@@ -194,7 +194,7 @@ final class SchemaParser {
                             return Optional.empty();
                         }
                     });
-                    if (stored.guid().isPresent()) { // an unclean election can lose an id
+                    if (stored.guid().isPresent()) { // an unclean election can lose an ID
                         portableTexts.put(
                                 key, changed, changed.map(String::length).orElse(0));
                     }
@@ -212,7 +212,7 @@ final class SchemaParser {
                         .orElse(stored.schema().text()));
     }
 
-    /** A Protobuf text with {@code map<>} in the place of each declared entry. */
+    /** A Protobuf text with each declared map entry replaced by {@code map<>}. */
     String withMaps(DescribeSchema.Result stored, RequestContext client) {
         return compute(
                 client,

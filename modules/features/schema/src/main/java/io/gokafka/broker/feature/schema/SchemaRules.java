@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The rights that the requests of the registry need. Listings leave out the subjects that the client may not see. */
+/** The permissions that registry requests need. Listings omit the subjects that the client may not see. */
 final class SchemaRules {
     private SchemaRules() {}
 
@@ -69,7 +69,7 @@ final class SchemaRules {
         return readsReferences(who.needs(Right.subject(Operation.READ, subject)), schema);
     }
 
-    /** Else a client could read any schema as a dependency of its own. */
+    /** Otherwise a client could read any schema by referencing it. */
     private static Caller readsReferences(Caller who, SchemaDefinition schema) {
         schema.references().stream()
                 .map(SchemaDefinition.Reference::subject)
@@ -78,12 +78,12 @@ final class SchemaRules {
         return who;
     }
 
-    /** Serializers register their schema at each start. Only a schema that the subject lacks is a change for the audit log. */
+    /** Serializers register their schema on every start, so only one that is new to the subject is audited as a change. */
     private static CompletableFuture<RegisterSchema.Result> register(RegisterSchema request, Caller who) {
         Right right = Right.subject(Operation.WRITE, request.subject());
         readsReferences(who.needs(right), request.schema());
         if (request.id() != 0) {
-            // Ids are shared by all subjects: a high id would use them up.
+            // All subjects share one ID space, which a high ID would exhaust.
             who.needs(Right.cluster(Operation.ALTER_CONFIGS));
         }
         if (!who.isAudited() || request.id() != 0 || request.version() != 0) {
@@ -96,14 +96,14 @@ final class SchemaRules {
                         : who.change(right, request, SchemaAudit.of(request)));
     }
 
-    /** The look-up has waited for a leader already. A second wait would outlast the client's timeout. */
+    /** The lookup has already waited for a leader, and a second wait would outlast the client's timeout. */
     private static boolean hasNoLeader(Throwable failure) {
         return failure.getCause() instanceof RequestException refused
                 && List.of(ErrorCode.NO_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.TIMEOUT)
                         .contains(refused.code());
     }
 
-    /** A subject's level is no secret from those who may see the subject: listings show the level too. */
+    /** Anyone who may see a subject may see its compatibility level, since listings show it too. */
     private static CompletableFuture<DescribeSchemaSettings.Result> describe(
             DescribeSchemaSettings request, Caller who) {
         Right right = who.either(
@@ -111,7 +111,9 @@ final class SchemaRules {
         return who.needs(right).ask(request);
     }
 
-    /** An id may be read by who may read one of its subjects. The broker's own view may lack that subject, so the leader decides a refusal. */
+    /**
+     * Permission to read any of an ID's subjects is enough. This broker's view may be missing that subject, so only the leader can reject.
+     */
     private static CompletableFuture<DescribeSchema.Result> describe(DescribeSchema request, Caller who) {
         DescribeSchema confirmed = new DescribeSchema(request.key(), DescribeSchema.Detail.CONFIRMED_VERSIONS);
         CompletableFuture<DescribeSchema.Result> answer = request.equals(confirmed)
@@ -160,7 +162,7 @@ final class SchemaRules {
                 .toList();
     }
 
-    /** A page's position is a subject's name. So a page ends at a subject that the client may see, and pages without one are skipped. */
+    /** A page's position is a subject name, so a page must end at a subject that the client may see. Pages without one are skipped. */
     private static CompletableFuture<ListSubjects.Result> list(ListSubjects request, Caller who) {
         return who.ask(request).thenCompose(page -> {
             List<ListSubjects.Subject> seen = page.subjects().stream()

@@ -3,13 +3,13 @@ package io.gokafka.broker.feature.schema;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.broker.feature.schema.decision.Resolution;
 
-/** Who has sent a schema. The sender decides how the text is normalized. */
+/** Who sent a schema, which determines how its text is normalized. */
 enum Sender {
-    /** A client or an import whose text is normalized only by the subject's settings. Declared entries of Protobuf maps stay. */
+    /** A client or import whose text is only normalized if the subject's settings say so. Declared Protobuf map entries are kept. */
     PLAIN,
-    /** A client that asks for the normalization itself. Confluent's Java serializer then counts no entry of a map. */
+    /** A client that requests normalization itself. Confluent's Java serializer then does not count map entries. */
     NORMALIZING,
-    /** An import of the very text that another gokafka stores. */
+    /** An import of the exact text that another gokafka cluster stores. */
     EXACT_COPY;
 
     static Sender of(boolean normalizes) {

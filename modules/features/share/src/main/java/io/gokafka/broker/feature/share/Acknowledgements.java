@@ -7,7 +7,7 @@ import io.gokafka.api.request.RequestException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the acknowledgements of one partition, and joins neighbours of one type. Pure. */
+/** Validates one partition's acknowledgements, and merges adjacent ones of the same type. Pure. */
 final class Acknowledgements {
     /** Consecutive offsets with one type. */
     record Run(long first, long last, AcknowledgeType type, boolean isUnseen) {}
@@ -17,7 +17,7 @@ final class Acknowledgements {
     /**
      * The acknowledgements as runs, in ascending order.
      *
-     * @throws RequestException {@code INVALID_REQUEST} when the offsets or the number of types make no sense
+     * @throws RequestException {@code INVALID_REQUEST} if the offsets or the number of types are invalid
      */
     static List<Run> runs(List<Acknowledgement> acknowledgements) {
         List<Run> runs = new ArrayList<>();

@@ -9,14 +9,14 @@ import java.nio.channels.WritableByteChannel;
 import java.util.List;
 
 /**
- * The batches of a share fetch's answer, as places in the storage. So a worker that is slow to take its answer holds no heap. Only the jobs
- * of an ordered queue are in the heap.
+ * The batches of a share fetch response, as references into storage, so that a worker that reads its response slowly holds no heap. Only
+ * the jobs of an ordered queue are on the heap.
  *
- * <p>Threading: for one thread at a time.
+ * <p>Threading: one thread at a time.
  */
 final class AcquiredBatches implements LogSlice {
 
-    /** Consecutive batches of one read; the position and the size are bytes. */
+    /** Consecutive batches from one read. The position and size are in bytes. */
     record Run(Source read, int position, int size) {}
 
     /** The bytes of one read. */
@@ -75,7 +75,7 @@ final class AcquiredBatches implements LogSlice {
         for (Run run : runs) {
             long within = position + sent - runStart;
             if (within < 0 || sent == count) {
-                break; // the target takes no more now
+                break; // the target is full for now
             }
             if (within < run.size) {
                 sent += run.read.transferTo(run.position + within, Math.min(count - sent, run.size - within), target);

@@ -15,10 +15,10 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 
 /**
- * The batches from which this broker's ordered queues have delivered lately. Many fetches take a few jobs of one batch, and each would decompress the
- * batch again.
+ * Caches the batches that this broker's ordered queues have recently delivered from. Many fetches take a few jobs from the same batch, and
+ * each would otherwise decompress it again.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class BatchCache {
     /** A batch with fewer records is read a few times at most. */
@@ -57,7 +57,7 @@ final class BatchCache {
         this.maxBytes = maxBytes;
     }
 
-    /** A number that keeps one queue's batches apart from all other batches. */
+    /** A number that distinguishes one queue's batches from all others. */
     synchronized long newOwner() {
         return ++owners;
     }
@@ -74,7 +74,7 @@ final class BatchCache {
         return Optional.of(found.getValue());
     }
 
-    /** Keeps a batch if that is worth the memory. The batch must not share its buffer with other batches. */
+    /** Caches a batch if that is worth the memory. The batch must not share its buffer with others. */
     void offer(long owner, RecordBatch batch, RawRecords records) {
         long unfolded = batch.compression() == Compression.NONE ? 0 : records.sizeInBytes();
         long heapBytes = batch.sizeInBytes() + unfolded + (long) BYTES_OF_RECORD_OBJECT * records.count();

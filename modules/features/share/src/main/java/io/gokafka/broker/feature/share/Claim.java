@@ -4,7 +4,7 @@ import io.gokafka.api.request.ShareFetch.Acquired;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one fetch may still acquire of one partition. For one thread. */
+/** What one fetch has acquired from one partition, and how much more it may take. Single-threaded. */
 final class Claim {
     private final String member;
     private final boolean isExact;
@@ -14,9 +14,9 @@ final class Claim {
     private boolean isThrottled;
 
     /**
-     * A claim without records.
+     * Creates an empty claim.
      *
-     * @param isExact whether the claim ends inside a batch when it has {@code maxRecords}
+     * @param isExact whether the claim stops at {@code maxRecords} even in the middle of a batch
      */
     Claim(String member, int maxRecords, boolean isExact) {
         this.member = member;
@@ -28,7 +28,7 @@ final class Claim {
         return member;
     }
 
-    /** The offsets so far. */
+    /** The offsets acquired so far. */
     List<Acquired> acquired() {
         return acquired;
     }
@@ -37,12 +37,12 @@ final class Claim {
         return count;
     }
 
-    /** The lowest offset that may be added, because an answer's offsets ascend. */
+    /** The lowest offset that may be added, because the offsets in a response must ascend. */
     long nextOffset() {
         return acquired.isEmpty() ? 0 : acquired.getLast().lastOffset() + 1;
     }
 
-    /** How many more offsets are wanted; 0 or more. */
+    /** How many more offsets the claim can take; never negative. */
     long wanted() {
         return Math.max(0, limit - count);
     }
@@ -51,7 +51,7 @@ final class Claim {
         return isExact || isThrottled;
     }
 
-    /** Whether the claim has a record that has failed often. Such a claim takes no new records. */
+    /** Whether the claim includes a record that has failed repeatedly, in which case it takes no new records. */
     boolean isThrottled() {
         return isThrottled;
     }
@@ -61,7 +61,7 @@ final class Claim {
         limit = Math.min(limit, records);
     }
 
-    /** Wants no more. */
+    /** Stops the claim from taking more. */
     void end() {
         throttle(count);
     }

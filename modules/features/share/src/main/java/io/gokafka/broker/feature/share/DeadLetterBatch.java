@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Builds one batch of dead letters. For one thread. */
+/** Builds one batch of dead letters. Single-threaded. */
 final class DeadLetterBatch {
     private final ShareQueue queue;
     private final DeadLetterTarget target;
@@ -22,7 +22,7 @@ final class DeadLetterBatch {
     private final RecordBatchBuilder builder = new RecordBatchBuilder(1024);
     private final List<Range> included = new ArrayList<>();
 
-    /** {@code now} is in milliseconds since 1970. */
+    /** {@code now} is in epoch milliseconds. */
     DeadLetterBatch(ShareQueue queue, DeadLetterTarget target, AppendCheck schemas, long now) {
         this.queue = queue;
         this.target = target;
@@ -30,7 +30,10 @@ final class DeadLetterBatch {
         this.now = now;
     }
 
-    /** Adds the letters of the first of these records, within about so many bytes. Returns the bytes of a first record that is larger, or 0. */
+    /**
+     * Adds dead letters for as many of these records as fit in about {@code maxBytes}. Returns the size of the first record if it alone is
+     * larger, and otherwise 0.
+     */
     int fill(List<Range> ranges, int maxBytes, MemoryBudget reads) {
         boolean copies = target.wantsCopies() && target.mayCopy();
         DeadRecords originals = originals(ranges, copies ? maxBytes : 0, reads);
@@ -61,7 +64,7 @@ final class DeadLetterBatch {
         return 0;
     }
 
-    /** Adds the letter of a range's first record, whose copy does not fit into the dead-letter topic. */
+    /** Adds the dead letter for a range's first record, whose copy does not fit in the dead-letter topic. */
     void addTooLarge(Range range, MemoryBudget reads) {
         long offset = range.firstOffset();
         OptionalLong timestamp = originals(List.of(range), 0, reads).timestampAt(offset);
@@ -74,7 +77,7 @@ final class DeadLetterBatch {
         return new DeadRecords(queue.hosted().reader(), reads, wanted, maxBytes);
     }
 
-    /** The offsets that have a letter, one in each range. */
+    /** The offsets that have a dead letter, one per range. */
     List<Range> included() {
         return included;
     }
@@ -83,7 +86,7 @@ final class DeadLetterBatch {
         return builder.build();
     }
 
-    /** The messages are Kafka's: programs may compare them. */
+    /** The messages match Kafka's, because programs may compare them. */
     private DeadLetter letter(Range range, long offset, OptionalLong recordTimestamp) {
         return new DeadLetter(
                 queue.key().group(),

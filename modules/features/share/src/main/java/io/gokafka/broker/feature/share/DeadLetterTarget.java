@@ -25,18 +25,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the dead letters of a queue go, and in which form. All of it comes from one image of the metadata.
+ * Where a queue's dead letters go, and in what form, according to a single metadata image.
  *
  * @param wantsCopies whether the group's settings ask for copies
- * @param mayCopy whether each {@link DeadLetterOwner} may read the records
+ * @param mayCopy whether every {@link DeadLetterOwner} may read the records
  */
 record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wantsCopies, boolean mayCopy) {
     private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Empty when the group has no dead-letter topic.
+     * Empty if the group has no dead-letter topic.
      *
-     * @throws RequestException when the topic must not get the letters; they wait then
+     * @throws RequestException if the topic must not receive the dead letters, which then wait
      */
     static Optional<DeadLetterTarget> of(ShareServices services, String group, String source) {
         ClusterImage image = services.image();
@@ -77,10 +77,10 @@ record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wa
                 || authorizer.has(owner.get().context(), right);
     }
 
-    /** A letter in a form that the topic takes and keeps. May ask the schema registry. */
+    /** Adapts a dead letter so that the topic accepts and retains it. May query the schema registry. */
     Record fit(Record letter, AppendCheck schemas) {
         if (config.cleanup().compacts()) {
-            // Compaction deletes letters that share a key, and letters without a value.
+            // Compaction deletes dead letters that share a key or have no value.
             DeadLetter about = DeadLetter.of(letter).orElseThrow();
             String key =
                     about.group() + " " + about.origin() + " " + about.topicId().orElseThrow();

@@ -24,8 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes the dead letters of this broker's queues to their topics (KIP-1191). A record is stored as dead, then produced, then stored as finished. So
- * a failover can repeat a dead letter, and cannot lose one. A record whose topic takes no dead letters waits until the topic does.
+ * Writes the dead letters of this broker's queues to their topics (KIP-1191). A record is stored as dead, then produced, then stored as
+ * finished, so a failover can duplicate a dead letter but never lose one. If the topic does not accept dead letters, the record waits until
+ * it does.
  *
  * <p>Threading: one worker calls {@link #tick}, which does not block. A queue with dead letters gets a virtual thread for a while.
  */
@@ -34,10 +35,10 @@ final class DeadLetters {
     private static final int MAX_RECORDS = 1_000;
     private static final int MAX_BYTES = 512 << 10;
 
-    /** A copy is in the heap as a record, in a buffer that doubles, and in the request to another broker. */
+    /** A copy is on the heap as a record, in a buffer that doubles, and in the request to another broker. */
     private static final int COPIES = 4;
 
-    /** A queue gives its thread to others after so many batches. */
+    /** A queue yields its thread after this many batches. */
     private static final int MAX_BATCHES = 50;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -50,7 +51,7 @@ final class DeadLetters {
     private final MemoryBudget memory = MemoryAccount.HEAP.pooled("dead-letters", MemoryAccount.HEAP.partOfHeap(16));
     private final Set<ShareQueue> writing = ConcurrentHashMap.newKeySet();
 
-    /** When each queue's last turn ended; after a failure, when its pause ends. */
+    /** When each queue's last turn ended or, after a failure, when its backoff ends. */
     private final Map<ShareQueue, Long> nextTurn = new ConcurrentHashMap<>();
 
     private final AtomicLong nextWarning;
@@ -61,7 +62,7 @@ final class DeadLetters {
         this.nextWarning = new AtomicLong(services.nanos());
     }
 
-    /** Starts to write for the queues that have waited longest. */
+    /** Starts writing for the queues that have waited longest. */
     void tick(List<ShareQueue> queues) {
         nextTurn.keySet().removeIf(queue -> !queue.isOpen());
         long now = services.nanos();
@@ -86,7 +87,7 @@ final class DeadLetters {
         try {
             int fitted = MAX_RECORDS;
             for (int i = 0; i < MAX_BATCHES && queue.isOpen(); i++) {
-                int wanted = Math.min(MAX_RECORDS, 2 * fitted); // the topic may take only small batches
+                int wanted = Math.min(MAX_RECORDS, 2 * fitted); // the topic may only accept small batches
 
                 List<Range> waiting = queue.look(partition -> partition.deadLetters(wanted));
                 if (waiting.isEmpty()) {
@@ -94,7 +95,7 @@ final class DeadLetters {
                 }
                 Optional<DeadLetterTarget> target = DeadLetterTarget.of(
                         services, queue.key().group(), queue.hosted().name().topic());
-                // Removing the group's setting is how an operator gives dead letters up.
+                // An operator discards dead letters by removing the group's setting.
                 if (target.isEmpty()) {
                     var _ = queue.drop(waiting);
                     continue;
@@ -117,7 +118,7 @@ final class DeadLetters {
         }
     }
 
-    /** Produces the first of these records, and returns those. */
+    /** Produces a prefix of these records, and returns it. */
     private List<Range> write(ShareQueue queue, DeadLetterTarget target, List<Range> waiting)
             throws InterruptedException {
         List<Range> some = waiting;

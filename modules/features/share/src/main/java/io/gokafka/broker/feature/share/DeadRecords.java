@@ -15,9 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Reads the dead records of a partition for their copies, in ascending order, and within a number of bytes. For one thread. */
+/** Reads a partition's dead records so that they can be copied, in ascending order and within a byte limit. Single-threaded. */
 final class DeadRecords {
-    /** What the objects of a decoded header take. */
+    /** The object overhead of a decoded header. */
     private static final long HEADER_BYTES = 100;
 
     /** What the log has at an offset. */
@@ -28,7 +28,7 @@ final class DeadRecords {
     /** Retention or compaction has removed the record, or its batch cannot be decoded. */
     record Unreadable() implements Found {}
 
-    /** The record does not fit into the bytes that are left. */
+    /** The record does not fit in the remaining bytes. */
     record NoRoom(int bytes, long timestamp) implements Found {}
 
     private final PartitionReader reader;
@@ -48,7 +48,7 @@ final class DeadRecords {
     Found at(long offset) {
         if (offset >= readUpTo && offset >= reader.logStartOffset()) {
             read.clear();
-            // One batch at a time, which bounds what decompression can make.
+            // Reading one batch at a time bounds the memory for decompression.
             try (StoredBatches stored = reader.awaitAndFind(offset, 1, Isolation.READ_DELAYED);
                     LoadedBatches loaded = stored.load(memory)) {
                 for (RecordBatch batch : loaded.batches()) {
@@ -79,7 +79,7 @@ final class DeadRecords {
         try {
             read.putAll(Decompression.withRecords(batch, this::wantedOf));
         } catch (InvalidBatchException _) {
-            // A batch that no worker can decode is a likely dead letter. Its headers say where it is.
+            // A batch that no worker can decode is a likely dead letter, whose headers still point to it.
         }
     }
 

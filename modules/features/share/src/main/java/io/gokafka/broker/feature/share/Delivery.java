@@ -7,7 +7,7 @@ import io.gokafka.api.storage.LogSlice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records that one fetch has acquired of one queue, with their batches. For one thread. */
+/** The records that one fetch has acquired from one queue, with their batches. Single-threaded. */
 final class Delivery {
     private final Claim claim;
     private final List<AcquiredBatches.Run> runs = new ArrayList<>();
@@ -30,7 +30,7 @@ final class Delivery {
         return claim.count() == 0;
     }
 
-    /** Keeps those batches of a read of which the claim has offsets. The delivery closes the read. */
+    /** Keeps the batches of a read that contain claimed offsets. The delivery takes over closing the read. */
     void keep(QueueReader.Read read) {
         List<Acquired> acquired = claim.acquired();
         int next = 0;
@@ -50,7 +50,7 @@ final class Delivery {
         }
     }
 
-    /** Keeps a batch in the heap. The delivery closes the reservation. */
+    /** Keeps an on-heap batch. The delivery takes over closing the reservation. */
     void keep(RecordBatch batch, Reservation memory) {
         bytes += batch.sizeInBytes();
         runs.add(new AcquiredBatches.Run(
@@ -66,12 +66,12 @@ final class Delivery {
         runs.add(new AcquiredBatches.Run(batch.read(), from, batch.position() + batch.size() - from));
     }
 
-    /** Hands the batches over to an answer. */
+    /** Hands the batches over to a response. */
     LogSlice records(ShareQueue queue) {
         return new AcquiredBatches(runs, () -> queue.giveBack(claim));
     }
 
-    /** Ends a delivery that gets no answer. */
+    /** Ends a delivery that will not be sent. */
     void giveBack(ShareQueue queue) {
         runs.forEach(run -> run.read().close());
         queue.giveBack(claim);

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Chooses and reads the records for a queue's fetches. The defaults are those of a queue without order.
+ * Selects and reads the records for a queue's fetches. The default methods suit an unordered queue.
  *
- * <p>Threading: safe for use by several threads, but one thread at a time calls {@link #acquireSome} or {@link #readAhead}. Only those two block.
+ * <p>Threading: thread-safe, but only one thread at a time may call {@link #acquireSome} or {@link #readAhead}, which are the only methods
+ * that block.
  */
 interface Dispatcher {
     /** The records that the dispatcher chooses from. */
@@ -20,28 +21,28 @@ interface Dispatcher {
     boolean hasWork(Moment now);
 
     /**
-     * Reads the log, and adds records to a delivery. Returns whether a further round may add more.
+     * Reads the log and adds records to a delivery. Returns whether another round may add more.
      *
-     * @param mayExceed whether a first batch of more than {@code maxBytes} is taken
-     * @param round counts the calls for one delivery, from 0
+     * @param mayExceed whether to accept a first batch larger than {@code maxBytes}
+     * @param round the number of earlier calls for this delivery
      */
     boolean acquireSome(Delivery delivery, int maxBytes, boolean mayExceed, int round);
 
     /** Finishes the unlocked records before the log's start. */
     void skipDeleted(Moment now);
 
-    /** A member asks for records. */
+    /** Called when a member fetches. */
     default void fetches(String member, Moment now) {}
 
-    /** A member's session has ended. */
+    /** Called when a member's session ends. */
     default void left(String member) {}
 
-    /** What must be stored before a member may rely on its locks among some offsets. */
+    /** What must be stored before a member can rely on its locks on these offsets. */
     default List<Range> toStore(Supplier<List<KeyLines.Run>> offsets) {
         return List.of();
     }
 
-    /** A change is on a majority's disks. */
+    /** Called once a change is durable on a majority. */
     default void stored(SharePartition.Change change) {
         records().update(partition -> partition.stored(change));
     }
@@ -53,6 +54,6 @@ interface Dispatcher {
         return Optional.empty();
     }
 
-    /** Frees the memory. May be called again. */
+    /** Frees the memory. Idempotent. */
     default void close() {}
 }

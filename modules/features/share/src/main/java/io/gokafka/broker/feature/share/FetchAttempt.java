@@ -26,22 +26,22 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@link ShareFetch} after its acknowledgements were applied: acquires records, waits for some, and answers once the acknowledgements are stored.
- * For the one thread that runs it.
+ * The rest of a {@link ShareFetch} after its acknowledgements are applied: acquires records, waits for them if necessary, and responds once
+ * the acknowledgements are stored. Confined to the thread that runs it.
  */
 final class FetchAttempt {
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    /** A fetch waits so long for a queue that it has attached to, whatever its own limit. After it, the group's start offset is set. */
+    /** How long a fetch waits for a newly attached queue to load, regardless of its own timeout. Loading sets the group's start offset. */
     private static final Duration LOAD_WAIT = Duration.ofSeconds(3);
 
-    /** The longest wait of a fetch with acknowledgements: the member learns their outcome only from the answer. */
+    /** The maximum wait of a fetch with acknowledgements, since the member only learns their outcome from the response. */
     private static final Duration ACKNOWLEDGING_WAIT = Duration.ofMillis(100);
 
     /** For all partitions together. */
     private static final Duration PROOF_WAIT = Duration.ofSeconds(1);
 
-    /** Locks need a synced write, which may meet a slow disk or a change of the coordinator. */
+    /** Locks need an fsynced write, which may hit a slow disk or a coordinator failover. */
     private static final Duration LOCKS_WAIT = Duration.ofSeconds(5);
 
     /** How often a fetch checks that this broker still leads a partition whose queue is being loaded. */
@@ -50,7 +50,7 @@ final class FetchAttempt {
     private static final long FIRST_PAUSE_NANOS = 50_000;
     private static final long MAX_PAUSE_NANOS = 10_000_000;
 
-    /** A partition of the session in this fetch. */
+    /** The state of one of the session's partitions during this fetch. */
     private static final class Part {
         private final ShareSession.Entry entry;
         private @Nullable ShareQueue queue;
@@ -59,7 +59,7 @@ final class FetchAttempt {
         private @Nullable CompletableFuture<?> barrier;
         private boolean isWatched;
 
-        /** The end of the log when this fetch first looked. */
+        /** The end of the log when this fetch first checked. */
         private long logEnd;
 
         Part(ShareSession.Entry entry) {
@@ -94,13 +94,13 @@ final class FetchAttempt {
         this.acknowledged = acknowledged;
         if (request.maxRecords() > 0 && !step.entries().isEmpty()) {
             step.entries().forEach(entry -> parts.add(new Part(entry)));
-            // Members begin at different partitions, or short-lived members would all take from the first one.
+            // Members start at different partitions. Otherwise short-lived ones would all take from the first.
             Collections.rotate(parts, request.member().hashCode());
             parts.sort(Comparator.comparingLong(part -> part.entry.lastTurn()));
         }
     }
 
-    /** Records that the member will not get are given back: when the fetch is cancelled or fails, or the session was closed. */
+    /** Releases the acquired records if the member will not get them, because the fetch is canceled or fails, or the session was closed. */
     ShareFetch.Result run() throws InterruptedException {
         boolean isDelivered = false;
         try {
@@ -143,7 +143,7 @@ final class FetchAttempt {
         }
     }
 
-    /** Looks at each partition once; true when there is something to answer. */
+    /** Checks each partition once, and returns whether there is anything to respond with. */
     private boolean scan() throws InterruptedException {
         ShareGroupConfig config = session.config();
         long maxRecords = config.isOrderedByKey()
@@ -169,12 +169,12 @@ final class FetchAttempt {
                         session.giveTurn(part.entry);
                     }
                 } else if (config.isOrderedByKey()) {
-                    // A partition that waits for its turn has not stalled.
+                    // A partition that is waiting for its turn has not stalled.
                     queue.ifPresent(waiting -> waiting.noteFetch(request.member()));
                 }
             } catch (RuntimeException e) {
                 fail(part, e);
-                // A client repeats a failed share fetch at once. So a storage error does not end the fetch's wait.
+                // Clients retry a failed share fetch immediately, so a storage error does not end the wait.
                 hasFailed |= !(e instanceof RequestException failed && failed.code() == ErrorCode.STORAGE_ERROR);
             }
         }
@@ -198,10 +198,10 @@ final class FetchAttempt {
         }
         CompletableFuture<ShareQueue> attached = usable.orElseGet(() -> attach(part, key));
         if (attached.isCompletedExceptionally()) {
-            part.entry.detach(); // the member hears of the failure once, and the next fetch tries again
+            part.entry.detach(); // the member sees the failure once, and its next fetch retries
         }
         if (attached.state() != Future.State.SUCCESS) {
-            // A load can wait seconds for its coordinator. The member must not miss a change of leader meanwhile.
+            // A load can wait seconds for its coordinator, and the member must not miss a leader change meanwhile.
             var _ = services.led(key.topicId(), key.partition());
         }
         if (!attached.isDone()) {
@@ -249,7 +249,7 @@ final class FetchAttempt {
         return request.maxWait().compareTo(longest) < 0 ? request.maxWait() : longest;
     }
 
-    /** Waits for a reason to scan again; false when the time is up. */
+    /** Waits for a reason to scan again. Returns false on timeout. */
     private boolean sleep() throws InterruptedException {
         long limit = maxWait().toNanos();
         long untilWork = Long.MAX_VALUE;
@@ -267,16 +267,18 @@ final class FetchAttempt {
         if (left <= 0) {
             return false;
         }
-        // Work that a scan has left is a long run of offsets without records. Pauses keep it from taking a carrier.
+        // If a scan leaves work behind, it is a long run of offsets without records. Backing off keeps that from
+        // hogging a carrier thread.
         minPause = untilWork == 0 ? Math.min(2 * minPause, MAX_PAUSE_NANOS) : FIRST_PAUSE_NANOS;
         var _ = wakeUp.await(now + Math.clamp(untilWork, Math.min(left, minPause), left));
         return true;
     }
 
     /**
-     * A leader that was replaced does not know it at once, and would deliver records that the new leader has finished. So records leave only after
-     * a sign of leadership that is younger than the fetch. Two signs cost nothing: a record that was appended and committed during the fetch, and the
-     * fetch's own stored acknowledgements. Otherwise a majority is asked. An ordered queue stores its locks, which is such a sign too.
+     * A deposed leader does not find out immediately, and would deliver records that the new leader has finished. So records are only sent
+     * after proof of leadership that is newer than the fetch. Two kinds of proof are free: a record that was appended and committed during
+     * the fetch, and the fetch's own stored acknowledgements. An ordered queue stores its locks, which is proof too. Otherwise a majority
+     * is asked.
      */
     private void startProof(Part part) {
         ShareQueue queue = part.queue;

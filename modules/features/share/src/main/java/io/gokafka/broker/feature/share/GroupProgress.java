@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Follows the stored states of one share group from look to look, and tells which partitions have stalled. Pure: no clock, no I/O. Not thread-safe.
- */
+/** Compares one share group's stored states between checks, to find stalled partitions. No clock or I/O. Not thread-safe. */
 final class GroupProgress {
-    /** What acknowledgements change in a stored state. The term is left out: a change of the leader is no progress. */
+    /** The parts of a stored state that acknowledgements change. The term is excluded, because a leader change is not progress. */
     private record Position(long epoch, long endOffset, int rangesHash) {
         static Position of(ShareState state) {
             return new Position(state.epoch(), state.endOffset(), state.ranges().hashCode());
@@ -21,27 +19,27 @@ final class GroupProgress {
     }
 
     /**
-     * A partition at the last look.
+     * A partition as of the last check.
      *
-     * @param position empty while no member has ever fetched
-     * @param since when the position was first seen, by the steady clock
+     * @param position empty if no member has ever fetched
+     * @param since when the position was first seen, on the monotonic clock
      */
     private record Seen(Optional<Position> position, long since, boolean needsMember) {}
 
     private Map<TopicPartition, Seen> seen = Map.of();
 
-    /** Whether a state is as at the last look. Only such a state needs to be measured. */
+    /** Whether a state is unchanged since the last check. Only those need to be measured. */
     boolean isUnchanged(TopicPartition partition, ShareState state) {
         Seen before = seen.get(partition);
         return before != null && before.position.equals(Optional.of(Position.of(state)));
     }
 
     /**
-     * Notes a look, and returns the stalled partitions. A partition must need a member at two looks in a row, because one look may fall between a
-     * record's commit and its fetch.
+     * Records a check, and returns the stalled partitions. A partition must need a member in two consecutive checks, because a single one
+     * may fall between a record's commit and its fetch.
      *
-     * @param states the partitions to follow; other partitions are forgotten
-     * @param stats of the unchanged states
+     * @param states the partitions to track; others are forgotten
+     * @param stats the statistics of the unchanged states
      */
     List<TopicPartition> look(
             Map<TopicPartition, Optional<ShareState>> states, List<QueueFigures> stats, SharePartition.Moment now) {
@@ -70,7 +68,7 @@ final class GroupProgress {
 
     /** Whether a fetch would get records. */
     private static boolean hasWork(ShareState state, QueueFigures stats, long millis) {
-        // At the limit of ranges no member gets new records, so further members would not help.
+        // At the range limit no member gets new records, so more members would not help.
         if (state.ranges().size() >= ShareServices.MAX_RANGES
                 && state.ranges().stream()
                         .noneMatch(range -> range.stage() == ShareState.Stage.AVAILABLE && range.dueTime() <= millis)) {
@@ -81,7 +79,7 @@ final class GroupProgress {
         if (stats.keyWaits().isPresent()) {
             return false;
         }
-        // The lag lacks the paused records that retention has deleted.
+        // The lag excludes paused records that retention has deleted.
         long paused = state.ranges().stream()
                 .filter(range -> range.dueTime() > millis && range.lastOffset() >= stats.startOffset())
                 .mapToLong(range -> range.lastOffset() - Math.max(range.firstOffset(), stats.startOffset()) + 1)

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A {@link SharePartition} with its lock. The lock is never held during I/O. Safe for use by several threads. */
+/** A {@link SharePartition} with its lock. The lock is never held during I/O. Thread-safe. */
 final class GuardedPartition {
     private final SharePartition records;
     private final ReentrantLock lock = new ReentrantLock();
@@ -31,7 +31,10 @@ final class GuardedPartition {
         }
     }
 
-    /** Whether records may be {@linkplain SharePartition#isInUse in use}. Does not wait for the lock, because a Raft group's thread asks. */
+    /**
+     * Whether records may be {@linkplain SharePartition#isInUse in use}. Does not wait for the lock, because it is called on a Raft group's
+     * thread.
+     */
     boolean mayBeInUse() {
         if (!lock.tryLock()) {
             return true;

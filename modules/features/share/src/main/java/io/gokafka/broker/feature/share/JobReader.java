@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the keys and single jobs of an ordered queue. For the one fetch that holds its queue's read lock. Fails as {@link PartitionReader#find}. */
+/**
+ * Reads the keys and individual jobs of an ordered queue. Only for the fetch that holds the queue's read lock. Fails like {@link
+ * PartitionReader#find}.
+ */
 final class JobReader {
     private static final int KEY_READ_BYTES = 128 << 10;
 
@@ -30,10 +33,10 @@ final class JobReader {
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    /** What the log has at the first of some wanted offsets. */
+    /** What the log has at the first of the wanted offsets. */
     sealed interface Selection {}
 
-    /** Some of the wanted jobs, with the first one, as a batch without other records. */
+    /** Some of the wanted jobs, including the first, as a batch with no other records. */
     record Found(List<Long> offsets, RecordBatch batch) implements Selection {}
 
     /** The log has no record from the first wanted offset up to {@code last}. */
@@ -53,7 +56,7 @@ final class JobReader {
         this.owner = cache.newOwner();
     }
 
-    /** The next jobs from an offset on. */
+    /** The next jobs, starting at an offset. */
     List<KeyOrder.Stretch> keys(long from) {
         Optional<BatchCache.Unpacked> cached = cache.find(owner, from);
         if (cached.isPresent()) {
@@ -113,10 +116,10 @@ final class JobReader {
     }
 
     /**
-     * Reads the wanted jobs of one batch. Empty when the first job cannot be read now.
+     * Reads the wanted jobs from one batch. Empty if the first job cannot be read now.
      *
      * @param wanted offsets that {@link #keys} has returned; at least one
-     * @param maxBytes before compression; the first job may be larger
+     * @param maxBytes the limit before compression, which the first job may exceed
      */
     Optional<Selection> select(NavigableSet<Long> wanted, long maxBytes) {
         long first = wanted.getFirst();
@@ -140,7 +143,7 @@ final class JobReader {
         if (read.baseOffset() > wanted.getFirst()) {
             return new Deleted(read.baseOffset() - 1);
         }
-        // A batch from tiered storage would keep its whole download in the heap.
+        // A batch from tiered storage would keep its entire download on the heap.
         RecordBatch batch = RecordBatches.in(ByteBuffer.allocate(read.sizeInBytes())
                         .put(read.buffer())
                         .flip())

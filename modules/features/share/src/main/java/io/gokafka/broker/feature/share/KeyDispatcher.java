@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The dispatcher of a queue that is ordered by key: reads the keys ahead, and delivers the first jobs of the keys, without their neighbours in the
- * log. The lock of {@code records} also guards the order, the workers and the mutable fields.
+ * The dispatcher of a key-ordered queue. It reads the keys ahead, and delivers each key's first job without its neighbors in the log. The
+ * lock of {@code records} also guards the order, the workers and the mutable fields.
  */
 final class KeyDispatcher implements Dispatcher {
-    /** An answer is in the heap until its worker has taken the answer. */
+    /** A response stays on the heap until its worker has read it. */
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final PartitionReader log;
@@ -97,8 +97,8 @@ final class KeyDispatcher implements Dispatcher {
         try {
             var _ = readKeys();
         } catch (RequestException _) {
-            // The known jobs need not wait, as for a download from tiered storage. A fetch without jobs reports the
-            // cause.
+            // Known jobs need not wait for this, such as a download from tiered storage. A fetch without jobs reports
+            // the cause.
         }
     }
 
@@ -115,7 +115,7 @@ final class KeyDispatcher implements Dispatcher {
         return !stretches.isEmpty();
     }
 
-    /** While there are jobs to deliver, a read waits until it finds room for many keys. */
+    /** While there are jobs to deliver, reading is deferred until there is room for many keys. */
     private OptionalLong nextRead(long end, Moment now) {
         int limit = order.partition().nextOffset(end, now).isPresent() ? nearlyFull(now) : maxEntries(now);
         return order.firstUnread() < end && order.mayRead(limit, now)
@@ -146,7 +146,7 @@ final class KeyDispatcher implements Dispatcher {
     }
 
     private void deliver(NavigableSet<Long> wanted, Delivery delivery, int maxBytes, boolean mayExceed) {
-        // Answers shrink while slow workers hold the budget.
+        // Responses shrink while slow workers hold the budget.
         long limit = Math.min(
                 Math.min(maxBytes, MAX_RESPONSE_BYTES), memory.answers().available() / 8);
         while (!wanted.isEmpty() && delivery.claim().wanted() > 0) {
@@ -167,7 +167,7 @@ final class KeyDispatcher implements Dispatcher {
         }
     }
 
-    /** Locks only jobs that the batch has. A client would report any other offset as a gap, which finishes the job. */
+    /** Locks only jobs that are in the batch. A client would report any other offset as a gap, which finishes the job. */
     private void lock(JobReader.Found found, Delivery delivery) {
         Claim claim = delivery.claim();
         long before = claim.count();
@@ -230,7 +230,7 @@ final class KeyDispatcher implements Dispatcher {
         }));
     }
 
-    /** Changes the lines, and counts their memory. */
+    /** Changes the lines, and accounts for their memory. */
     private void change(Consumer<Moment> action) {
         records.update(_ -> {
             action.accept(clock.get());

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * The unfinished jobs of a partition, in one line for each key. Only the first job of a line may be delivered. Consecutive offsets of one key take
- * one entry, so a burst of one key needs little memory. Pure. Not thread-safe.
+ * A partition's unfinished jobs, in one line per key. Only the first job in a line may be delivered. Consecutive offsets with the same key
+ * share an entry, so a burst needs little memory. Pure. Not thread-safe.
  */
 final class KeyLines {
     /** The offsets from {@code first} to {@code last}, both inclusive. */
@@ -43,15 +43,15 @@ final class KeyLines {
         return byFirstJob.size();
     }
 
-    /** The lines and their runs, as a measure of the memory. */
+    /** The number of lines and runs, as a measure of memory. */
     int entries() {
         return byFirstJob.size() + runs;
     }
 
     /**
-     * Adds a job behind all earlier jobs, and returns whether the job is the first of its line.
+     * Appends a job, and returns whether it is the first in its line.
      *
-     * @param key a hash; a collision only makes two keys wait for each other. A job without a key gets a line of its own
+     * @param key the key's hash; a collision only makes two keys wait for each other. A job without a key gets its own line
      */
     boolean add(long offset, OptionalLong key) {
         Line line = byKey.get(key);
@@ -70,7 +70,7 @@ final class KeyLines {
         return false;
     }
 
-    /** Removes the first jobs of lines between two offsets, and returns the jobs that are first instead. */
+    /** Removes the lines' first jobs between two offsets, and returns the jobs that move to the front. */
     List<Long> finish(long first, long last) {
         Map<Long, Line> finished = byFirstJob.subMap(first, true, last, true);
         List<Line> lines = List.copyOf(finished.values());
@@ -88,7 +88,7 @@ final class KeyLines {
         return successors;
     }
 
-    /** Removes and returns the waiting jobs up to {@code last}, of the lines whose first jobs lie between the two offsets. */
+    /** Removes and returns the waiting jobs up to {@code last} in the lines whose first jobs lie between the two offsets. */
     List<Run> dropWaiting(long first, long last) {
         List<Run> dropped = new ArrayList<>();
         for (Line line : byFirstJob.subMap(first, true, last, true).values()) {
@@ -117,8 +117,8 @@ final class KeyLines {
     }
 
     /**
-     * While further jobs find no room, the partition is held up if it has nothing to deliver, or if one key has over a quarter of all entries. The
-     * line with the most entries then counts as the longest.
+     * When there is no room for more jobs, the partition is blocked if it has nothing to deliver, or if one key has over a quarter of all
+     * entries. The line with the most entries then counts as the longest.
      */
     KeyWaits waits(boolean lacksRoom, boolean canDeliver) {
         long blocked =

@@ -12,33 +12,33 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Keeps the order of each key. A job reaches the {@link SharePartition} only when all earlier jobs of its key are stored as finished or dead. From
- * then on, locks, retries and dead letters work as in any queue. Pure: no clock, no I/O. Not thread-safe.
+ * Preserves per-key order. A job reaches the {@link SharePartition} only once all earlier jobs with its key are stored as finished or dead.
+ * From then on, locks, retries and dead letters work as in any queue. No clock or I/O. Not thread-safe.
  */
 final class KeyOrder {
-    /** A stored lock lasts so much longer, because the next leader's clock may be ahead. */
+    /** A stored lock lasts this much longer, because the next leader's clock may be ahead. */
     static final Duration CLOCK_MARGIN = Duration.ofSeconds(2);
 
     /** A record to deliver, with the hash of its key. */
     record Job(long offset, OptionalLong key) {}
 
     /**
-     * All jobs of the log from the end of the stretch before, up to {@code last}.
+     * All jobs in the log from the end of the previous stretch up to {@code last}.
      *
-     * @param isGapExpired whether an offset without a job was a job once; false for markers and aborted records
+     * @param isGapExpired whether the offsets without a job once had one; false for markers and aborted records
      */
     record Stretch(long last, List<Job> jobs, boolean isGapExpired) {}
 
-    /** What earlier leaders have stored about a job. A job that is not due is in its retry backoff, or a worker holds the job. */
+    /** What earlier leaders stored about a job. One that is not due is either in its retry backoff or held by a worker. */
     private record Past(int deliveries, long dueNanos) {}
 
     private final SharePartition partition;
     private final KeyLines lines = new KeyLines();
 
-    /** The unfinished offsets that the partition has not got yet: waiting in a line, unread, or not produced. */
+    /** The unfinished offsets that the partition has not received yet, because they are waiting in a line, unread or not produced. */
     private final OffsetRanges<Past> withheld = new OffsetRanges<>();
 
-    /** Withheld offsets that have turned out to have no job, until that is stored. */
+    /** Withheld offsets that turned out to have no job, until that is stored. */
     private final OffsetRanges<Stage> gone = new OffsetRanges<>();
 
     /** All locks of earlier leaders end by this time. */
@@ -67,7 +67,7 @@ final class KeyOrder {
         withheld.put(Math.min(state.endOffset(), Long.MAX_VALUE - 1), Long.MAX_VALUE - 1, new Past(0, now.nanos()));
         earlierLocksEnd = now.nanos() + lock.toNanos();
         readsAgainAt = now.nanos();
-        // With this end, the partition takes no offset for new.
+        // With this end, the partition treats no offset as new.
         partition = new SharePartition(
                 new ShareState(
                         state.key(),
@@ -102,9 +102,9 @@ final class KeyOrder {
     }
 
     /**
-     * Puts jobs into their lines, as far as there is room.
+     * Adds jobs to their lines while there is room.
      *
-     * @param stretches what the log has from {@link #firstUnread} on, without leaving a job out
+     * @param stretches the log from {@link #firstUnread} on, with no job omitted
      */
     void read(List<Stretch> stretches, int maxEntries, Moment now) {
         for (Stretch stretch : stretches) {
@@ -126,8 +126,8 @@ final class KeyOrder {
     }
 
     /**
-     * Finishes the unread offsets up to {@code last}, which have no jobs. Returns false at a deleted job that a worker may still hold. Nobody knows
-     * the key of such a job, so all later jobs wait.
+     * Finishes the unread offsets up to {@code last}, which have no jobs. Returns false at a deleted job that a worker may still hold. Its
+     * key is unknown, so all later jobs must wait.
      */
     private boolean passGap(long last, boolean isExpired, Moment now) {
         for (Span<Past> span : withheld.within(readUpTo, last)) {
@@ -152,7 +152,9 @@ final class KeyOrder {
         partition.admit(offset, past.deliveries, past.dueNanos, now);
     }
 
-    /** Finishes jobs between two offsets, whose records are deleted. A job that a worker may hold keeps its key until the lock ends. */
+    /**
+     * Finishes the jobs between two offsets, whose records were deleted. One that a worker may hold blocks its key until the lock expires.
+     */
     void skipDeleted(long first, long last, Moment now) {
         if (first > last) {
             return;
@@ -168,8 +170,8 @@ final class KeyOrder {
     }
 
     /**
-     * What must be stored before a worker may rely on its locks. The next leader takes a stored lock for a pause. The offsets without jobs go along:
-     * the next leader's replica may be compacted later, and would deliver an earlier job of a key after these jobs.
+     * What must be stored before a worker can rely on its locks. The next leader treats a stored lock as a pause. Offsets without jobs are
+     * included, because the next leader's replica may be compacted later, and it would then deliver a key's earlier job after these.
      */
     List<Range> toStore(List<KeyLines.Run> held, Moment now) {
         List<Range> ranges = new ArrayList<>();
@@ -180,7 +182,7 @@ final class KeyOrder {
         return ranges;
     }
 
-    /** Advances the lines whose first jobs a stored change has ended. */
+    /** Advances the lines whose first jobs were ended by a stored change. */
     void stored(SharePartition.Change change, Moment now) {
         for (Range range : change.ranges()) {
             if (range.stage() != Stage.AVAILABLE) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Finds the partitions that one request of a member names, and checks the member's right to read them. For one thread at a time. */
+/** Resolves the partitions in a member's request, and checks its permission to read them. One thread at a time. */
 final class MemberTopics {
     private final ShareServices services;
     private final String group;
@@ -36,7 +36,10 @@ final class MemberTopics {
         this.request = request;
     }
 
-    /** Throws {@code TOPIC_DENIED}, or says that the partition does not exist. Without the right, a name does not tell whether its topic exists. */
+    /**
+     * Throws {@code TOPIC_DENIED}, or reports that the partition does not exist. Without permission, the error does not reveal whether the
+     * topic exists.
+     */
     ShareState.Key keyOf(SharedPartition name) {
         ClusterImage.Topic topic;
         if (name.topicId().isPresent()) {
@@ -58,15 +61,15 @@ final class MemberTopics {
         }
     }
 
-    /** By rejecting the records of a topic of its own choice, a member could write anything to the group's dead-letter topic. */
+    /** By rejecting records from a topic of its choice, a member could write anything to the group's dead-letter topic. */
     private Optional<Failure> checkDeadLetters(String topic) {
         List<String> listed = listedTopics();
         return listed.isEmpty() || listed.contains(topic) ? Optional.empty() : checkLetters(topic);
     }
 
     /**
-     * For a group without a list of topics. Kafka's workers need no right on the dead-letter topic, so only an ACL that denies counts. A denied
-     * member may read the topics that the group has already. Blocks; throws {@link RequestException}.
+     * For a group without a topic list. Kafka's workers need no permission on the dead-letter topic, so only a deny ACL counts. A denied
+     * member may still read the group's existing topics. Blocks; throws {@link RequestException}.
      */
     void checkMayOpen(ShareState.Key key) throws InterruptedException {
         if (letters().isEmpty()

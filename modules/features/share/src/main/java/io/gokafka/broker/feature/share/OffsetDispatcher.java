@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** The dispatcher of a queue without order: delivers the lowest available offsets, in their stored batches. */
+/** The dispatcher of an unordered queue. It delivers the lowest available offsets, in their stored batches. */
 final class OffsetDispatcher implements Dispatcher {
     private final PartitionReader log;
     private final Supplier<Moment> clock;
@@ -41,7 +41,7 @@ final class OffsetDispatcher implements Dispatcher {
         Claim claim = delivery.claim();
         Moment before = clock.get();
         OptionalLong next = nextOffset(before);
-        // An earlier offset may have become available meanwhile. That offset is left to the next fetch.
+        // An earlier offset may have become available meanwhile, and is left for the next fetch.
         if (next.isEmpty() || next.getAsLong() < claim.nextOffset()) {
             return false;
         }

@@ -44,7 +44,7 @@ final class OffsetRanges<V> {
         return Optional.ofNullable(spans.firstEntry()).map(Map.Entry::getValue);
     }
 
-    /** The lowest offset with a value, from an offset on. */
+    /** The lowest offset with a value, starting at an offset. */
     OptionalLong firstFrom(long offset) {
         Map.Entry<Long, Span<V>> before = spans.floorEntry(offset);
         if (before != null && before.getValue().last >= offset) {

@@ -5,9 +5,9 @@ import io.gokafka.api.memory.MemoryBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The heap of this broker's ordered queues. Safe for use by several threads. */
+/** The heap budget of this broker's ordered queues. Thread-safe. */
 final class OrderingMemory {
-    /** A line with its places in four maps. A run takes less. */
+    /** The size of a line, with its entries in four maps. A run takes less. */
     private static final int BYTES_OF_ENTRY = 384;
 
     private final long sharedEntries;
@@ -26,20 +26,22 @@ final class OrderingMemory {
         return batches;
     }
 
-    /** For the jobs on their way to workers. */
+    /** The budget for jobs in flight to workers. */
     MemoryBudget answers() {
         return answers;
     }
 
-    /** How many {@linkplain KeyLines#entries entries} a queue may have. Once the shared entries are taken, as many again are left. A queue gets only its part of
-     * what is left, because stuck queues give nothing back, and later queues need room too. */
+    /**
+     * How many {@linkplain KeyLines#entries entries} a queue may have. Once the shared entries are used up, a reserve of the same size
+     * remains. A queue only gets a fraction of what is left, because stuck queues never give anything back, and later ones need room too.
+     */
     long maxEntries(int present) {
         long free = sharedEntries - entries.get() + present;
         long partOfRest = (free + sharedEntries) / (busyQueues.get() + 1);
         return Math.max(1, Math.max(free, Math.min(partOfRest, sharedEntries)));
     }
 
-    /** Notes a change of one queue's entries. */
+    /** Records a change in one queue's number of entries. */
     void count(int before, int after) {
         entries.addAndGet(after - before);
         busyQueues.addAndGet(Integer.signum(after) - Integer.signum(before));

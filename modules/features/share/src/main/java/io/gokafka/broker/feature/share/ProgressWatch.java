@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * Finds stalled partitions of the share groups that this broker coordinates, by their stored states. {@link StallReporter} misses some stalls: a
- * partition's leader knows of a group only after a fetch in the leader's term, and forgets an idle group.
+ * Finds stalled partitions from the stored states of the share groups that this broker coordinates. {@link StallReporter} misses some,
+ * because a partition's leader only knows a group after a fetch in its term, and forgets idle groups.
  *
- * <p>Threading: one worker calls {@link #look}, which blocks. Each group is looked at on a virtual thread, by one thread at a time.
+ * <p>Threading: one worker calls {@link #look}, which blocks. Each group is checked on a virtual thread, one at a time per group.
  */
 final class ProgressWatch {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** With the default lock, a group is looked at every 2 s. */
+    /** With the default lock duration, a group is checked every 2 s. */
     private static final int LOOKS_A_LOCK = 16;
 
     private static final int MAX_LOOKS = 32;

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** How a queue's position follows the position in another cluster. Pure. */
+/** Decides how a queue's position follows its position in another cluster. Pure. */
 final class QueueImport {
     private QueueImport() {}
 
     /**
-     * The term of a state that is imported in a term of its partition. It is negative, so a leader that opens the state for a worker
-     * raises it, and so does a reset.
+     * The term for a state that is imported during a given partition term. It is negative, so both a reset and a leader that opens the
+     * state for a worker raise it.
      */
     static long importedTerm(long partitionTerm) {
         return -1 - partitionTerm;
     }
 
-    /** Whether nobody on this cluster has used a state since its import. */
+    /** Whether the state has not been used on this cluster since its import. */
     static boolean isImported(ShareState state) {
         return state.term() < 0;
     }
@@ -33,17 +33,20 @@ final class QueueImport {
         return isImported(state) ? importedTerm(state.term()) : state.term();
     }
 
-    /** The partition's term for an import. 0 counts as earlier than any recovery, and is all that lower feature levels can store. */
+    /**
+     * The partition's term for an import. Below {@link FeatureLevel#REMOVALS} only 0 can be stored, which counts as earlier than any
+     * recovery.
+     */
     static long partitionTerm(ClusterImage image, ShareState.Key key) {
         ClusterImage.Leader leader = image.leaders().get(new ClusterImage.PartitionKey(key.topicId(), key.partition()));
         return leader != null && image.level().includes(FeatureLevel.REMOVALS) ? leader.term() : 0;
     }
 
     /**
-     * A position for a copy that ends at an offset.
+     * Caps a position for a mirror or restored log that ends at an offset.
      *
-     * @param keepsDeadJobs false for a link. A mirrored dead-letter topic takes no letters, so a job that waits for its letter is delivered once
-     *     more
+     * @param keepsDeadJobs false for a link. A mirrored dead-letter topic accepts no writes, so a job with a pending dead letter is
+     *     delivered once more
      */
     static Position within(Position there, long end, boolean keepsDeadJobs) {
         List<Range> ranges = there.unfinished().stream()
@@ -55,7 +58,7 @@ final class QueueImport {
                         range.deliveryCount(),
                         range.dueTime()))
                 .toList();
-        // As the coordinator stores them: neighbours in the same state are one range.
+        // Merges adjacent ranges with the same state, as the coordinator does.
         ShareState.Key any = new ShareState.Key("", new UUID(0, 0), 0);
         ShareState state = new ShareState(any, 0, 0, Math.min(there.end(), end), ranges, 0, 0);
         return positionOf(new StoredShare(state, new StoredShare.Origin(0, 0)).toState());
@@ -66,10 +69,10 @@ final class QueueImport {
     }
 
     /**
-     * Whether an import changes a state. An imported state follows in all ways. A state that workers or an operator have changed here only goes
-     * forward. An equal position is imported again after a recovery, which shows that the lost records have been copied again.
+     * Whether an import changes a state. An imported state may change in any way, but one that workers or an operator have changed here
+     * only moves forward. An equal position is imported again after a recovery, to show that the lost records have been mirrored again.
      *
-     * @param wanted empty when the other cluster has no position
+     * @param wanted empty if the other cluster has no position
      */
     static boolean changes(Optional<Position> wanted, Optional<ShareState> present, ClusterImage image) {
         if (present.isEmpty()) {

@@ -35,14 +35,14 @@ import java.util.stream.IntStream;
 /**
  * Computes queue statistics from stored state and the partition leaders' measurements, so they are available even for a queue without workers.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 final class QueueMeter {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Measure UNKNOWN = new Measure(-1, -1, -1, -1);
     private static final int MAX_QUEUES_PER_REQUEST = 2_000;
 
-    /** The oldest record is looked for behind so many markers. */
+    /** The search for the oldest record skips at most this many markers. */
     private static final int MAX_READS = 4;
 
     private final ShareServices services;
@@ -72,7 +72,9 @@ final class QueueMeter {
                 .toList();
     }
 
-    /** Raises start offsets to the starts of their logs, as far as the leaders answer. Records that were deleted before a reset have not expired. */
+    /**
+     * Raises start offsets to their logs' start offsets, where the leaders respond. Records deleted before a reset do not count as expired.
+     */
     List<ResetShareStates.Start> withinLogs(String group, List<ResetShareStates.Start> starts)
             throws InterruptedException {
         List<ShareState.Key> keys = starts.stream()
@@ -87,7 +89,7 @@ final class QueueMeter {
                 .toList();
     }
 
-    /** The start offsets of the logs whose leaders answer. */
+    /** The start offsets of the logs whose leaders respond. */
     Map<ShareState.Key, Long> logStarts(List<ShareState.Key> keys) throws InterruptedException {
         Map<ShareState.Key, Long> starts = new HashMap<>();
         measures(keys.stream()
@@ -233,7 +235,7 @@ final class QueueMeter {
         }
     }
 
-    /** Of the first record from an offset on; -1 when there is none, or it cannot be read. */
+    /** The timestamp of the first record at or after an offset; -1 if there is none or it cannot be read. */
     private long timestamp(PartitionReader reader, long offset, Isolation isolation) {
         long from = offset;
         for (int i = 0; i < MAX_READS && from < reader.end(isolation); i++) {

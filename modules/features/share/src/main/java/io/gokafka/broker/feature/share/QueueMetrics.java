@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The metrics of share groups, by group and topic. A figure that is not known has no sample. */
+/** Share group metrics, by group and topic. An unknown value has no sample. */
 final class QueueMetrics {
     private record Row(String topic, QueueSummary sums, List<QueueFigures> partitions) {}
 
@@ -66,7 +66,7 @@ final class QueueMetrics {
         }
     }
 
-    /** One partition proves a 1, so a partition without statistics silences no alert. A 0 needs all partitions. */
+    /** One partition is enough for a 1, so missing statistics never silence an alert. A 0 needs all partitions. */
     static OptionalLong heldUp(List<QueueFigures> partitions) {
         List<KeyWaits> known =
                 partitions.stream().flatMap(each -> each.keyWaits().stream()).toList();

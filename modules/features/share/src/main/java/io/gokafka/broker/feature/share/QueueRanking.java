@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the share groups whose statistics fit into a budget: first the groups with pending dead letters, then the groups that have made progress last.
- * A stored state has no time, so progress is a difference between two rounds. Safe for use by several threads.
+ * Selects the share groups whose statistics fit in a budget: first those with pending dead letters, then those with the most recent
+ * progress. Stored states have no timestamp, so progress is a difference between two rounds. Thread-safe.
  */
 final class QueueRanking {
     private static final int GROUP_BYTES = 1000;
 
-    /** More than the statistics take, because the partition's leader reads a record for each state. */
+    /** More than the size of the statistics, because the partition's leader reads a record for each state. */
     private static final int STATE_BYTES = 1000;
 
     private record Progress(long offsets, long round) {}
@@ -34,7 +34,7 @@ final class QueueRanking {
         return new Round(maxBytes);
     }
 
-    /** One look at all groups. For one thread. */
+    /** One pass over all groups. Single-threaded. */
     final class Round {
         private final long number = rounds.incrementAndGet();
         private final Map<String, Progress> seen = new HashMap<>();
@@ -47,7 +47,7 @@ final class QueueRanking {
                     Comparator.comparingLong(Candidate::lastUse).reversed().thenComparing(Candidate::group));
         }
 
-        /** Takes all states of some groups. */
+        /** Adds all states of some groups. */
         void offer(List<ShareState> states) {
             states.stream()
                     .collect(Collectors.groupingBy(state -> state.key().group()))
@@ -65,7 +65,7 @@ final class QueueRanking {
             best.offer(new Candidate(group, states, hasDeadLetters ? Long.MAX_VALUE : now.round()));
         }
 
-        /** The states of the chosen groups, and the number of the other groups. Groups that were not offered are forgotten. */
+        /** The states of the selected groups, and the number of the others. Groups that were not offered are forgotten. */
         Shortlist.Selection<ShareState> finish() {
             known = seen;
             Shortlist.Selection<Candidate> chosen = best.selection();

@@ -10,25 +10,25 @@ import io.gokafka.broker.partition.read.StoredBatches;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the batches that a fetch may acquire. For the one fetch that holds its queue's read lock. */
+/** Reads the batches that a fetch may acquire. Only for the fetch that holds the queue's read lock. */
 final class QueueReader {
     private static final int FIRST_GUESS = 256;
 
-    /** A read is in the heap while its headers are looked at. Scattered retries need only a few of its batches. */
+    /** A read is on the heap while its headers are inspected, and scattered retries need only a few of its batches. */
     private static final int MAX_READ_BYTES = 500_000;
 
     /**
-     * Batches from an offset on.
+     * The batches from an offset on.
      *
-     * @param stored open; the caller closes it
-     * @param places where each batch is
+     * @param stored the open batches, which the caller must close
+     * @param places the position of each batch
      */
     record Read(StoredBatches stored, List<SharePartition.Batch> batches, List<AcquiredBatches.Run> places) {}
 
     private final PartitionReader reader;
     private final MemoryBudget memory;
 
-    /** Of the last read. A read of far more than the claim wants would be repeated by the next fetch. */
+    /** Measured on the last read. Reading far more than the claim needs would be repeated by the next fetch. */
     private long bytesPerOffset = FIRST_GUESS;
 
     private long bytesPerBatch;
@@ -39,9 +39,9 @@ final class QueueReader {
     }
 
     /**
-     * Reads about so many offsets.
+     * Reads about this many offsets.
      *
-     * @param mayExceed whether a first batch of more than {@code maxBytes} is returned
+     * @param mayExceed whether to return a first batch larger than {@code maxBytes}
      */
     Read read(long from, long offsets, int maxBytes, boolean mayExceed, Isolation isolation) {
         int guess = (int) Math.min(Math.min(maxBytes, MAX_READ_BYTES), offsets * bytesPerOffset + bytesPerBatch);

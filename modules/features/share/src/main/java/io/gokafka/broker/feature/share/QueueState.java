@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Exports and imports the positions of share groups. An import goes to the group's coordinator, which keeps members out meanwhile, and from
- * there to the coordinator of the group's state, which decides each position again.
+ * Exports and imports share group positions. An import goes to the group coordinator, which keeps members out meanwhile, and from there to
+ * the share coordinator, which rechecks each position.
  */
 record QueueState(
         ClusterCaller cluster,
@@ -49,12 +49,12 @@ record QueueState(
         CoordinatorRuntime<ShareCoordinator> coordinators,
         ImportGate gate)
         implements PortableState<QueuePositions> {
-    /** The first number of an import's data says which of the two coordinators is meant. */
+    /** The first number in an import's data says which of the two coordinators it is for. */
     private static final int FOR_GROUP = 0;
 
     private static final int FOR_STATE = 1;
 
-    /** One import is one batch of the states' log. */
+    /** Each import is one batch in the state log. */
     private static final int BYTES_AT_ONCE = 256 << 10;
 
     private static final Position DELETED = new Position(-1, List.of());
@@ -108,7 +108,7 @@ record QueueState(
                         .states());
     }
 
-    /** Without the states of deleted topics. */
+    /** Omits the states of deleted topics. */
     private Map<TopicPartition, ShareState> byPartition(List<ShareState> all) {
         Map<TopicPartition, ShareState> states = new TreeMap<>();
         for (ShareState state : all) {
@@ -197,7 +197,9 @@ record QueueState(
         return Finding.aboutTopics(Finding.Kind.DIFFERS, "Queue positions differ", group, changes.keySet().stream());
     }
 
-    /** {@code route} is {@link #FOR_GROUP} to change the positions only while the group has no members, else {@link #FOR_STATE}. */
+    /**
+     * {@code route} is {@link #FOR_GROUP} to change the positions only while the group has no members, and otherwise {@link #FOR_STATE}.
+     */
     private void send(String group, Map<TopicPartition, Position> changes, ImportTerms terms, int route)
             throws InterruptedException {
         List<Map<TopicPartition, Position>> pieces = new ArrayList<>();
@@ -263,7 +265,7 @@ record QueueState(
         return out.toBytes();
     }
 
-    /** The replay must be able to apply each position. */
+    /** Replay must be able to apply every position. */
     private static Map<TopicPartition, Position> read(ByteReader in) {
         Map<TopicPartition, Position> positions = new TreeMap<>();
         for (TopicPartition partition : in.partitions()) {

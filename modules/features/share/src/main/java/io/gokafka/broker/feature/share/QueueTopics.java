@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Gives a group a state in the topics of its {@code share.queue.topics}. A topic that is created again has no state until a member fetches. Its
- * jobs would wait and expire uncounted meanwhile.
+ * Creates a group's state for the topics in its {@code share.queue.topics}. A recreated topic would otherwise have no state until a member
+ * fetches, and its jobs would wait and expire uncounted.
  *
- * <p>Threading: for one worker; blocks.
+ * <p>Threading: one worker; blocks.
  */
 final class QueueTopics {
     private static final System.Logger LOG = System.getLogger(QueueTopics.class.getName());
@@ -37,7 +37,7 @@ final class QueueTopics {
     private final CoordinatorRuntime<ShareCoordinator> coordinators;
     private Set<Use> done = Set.of();
 
-    /** The id that each topic had when this broker first saw the topic in a group's list. A topic with another id is younger than the queue. */
+    /** Each topic's ID when this broker first saw it in a group's list. A topic with a different ID is newer than the queue. */
     private Map<Listed, Optional<UUID>> firstSeen = Map.of();
 
     QueueTopics(ShareServices services, QueueMeter meter, CoordinatorRuntime<ShareCoordinator> coordinators) {
@@ -86,7 +86,7 @@ final class QueueTopics {
                         instanceof ShareGroupConfig.OffsetReset.Earliest;
     }
 
-    /** Opening with term 0 changes no state that exists. False when it has to be tried again. */
+    /** Opening with term 0 leaves existing states alone. Returns false if it must be retried. */
     private boolean open(String group, ClusterImage.Topic topic, boolean isYoungerThanQueue)
             throws InterruptedException {
         try {
@@ -100,7 +100,7 @@ final class QueueTopics {
                     .mapToObj(partition -> new ShareState.Key(group, topic.id(), partition))
                     .filter(key -> !stored.contains(key))
                     .toList();
-            // Records that were deleted before their topic belonged to the queue have not expired.
+            // Records that were deleted before their topic joined the queue do not count as expired.
             Map<ShareState.Key, Long> starts = isYoungerThanQueue
                     ? missing.stream().collect(Collectors.toMap(key -> key, _ -> 0L))
                     : meter.logStarts(missing);

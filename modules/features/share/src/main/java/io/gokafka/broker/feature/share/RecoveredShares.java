@@ -24,15 +24,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Takes a share group back after a recovery has lost records that the group had got. New records get the offsets of lost records, so the group
- * would skip the new ones. For the partition's leader, before the leader opens the group's state.
+ * Rewinds a share group after a recovery has lost records that it had received. New records reuse the offsets of lost ones, so the group
+ * would skip them. Runs on the partition's leader, before it opens the group's state.
  */
 final class RecoveredShares {
     private static final System.Logger LOG = System.getLogger(RecoveredShares.class.getName());
 
     private RecoveredShares() {}
 
-    /** Asks nobody for a partition that was never recovered. Blocks. */
+    /** Blocks, but sends no request for a partition that was never recovered. */
     static void rewind(ShareState.Key key, LocalPartition hosted, ShareCoordinators calls) throws InterruptedException {
         List<DescribeLeaders.Recovery> recoveries = recoveries(hosted);
         if (recoveries.isEmpty()) {
@@ -56,8 +56,8 @@ final class RecoveredShares {
     }
 
     /**
-     * The states as their partitions' leaders would open them, for an export. Another cluster's log does not show the recovery. Asks only the leaders
-     * of recovered partitions, and throws {@code UNAVAILABLE} when one does not answer.
+     * The states as their partitions' leaders would open them, for an export, since another cluster's log does not show the recovery.
+     * Queries only the leaders of recovered partitions, and throws {@code UNAVAILABLE} if one does not respond.
      */
     static List<ShareState> rewound(List<ShareState> states, Kernel kernel) throws InterruptedException {
         ClusterImage image = kernel.metadata().image();
@@ -84,7 +84,7 @@ final class RecoveredShares {
                 .toList();
     }
 
-    /** For a state from before a recovery. Without the entry that shows the recovery, all records of the log are new. Pure. */
+    /** Rewinds a state from before a recovery. Without the entry that shows the recovery, all records in the log are new. Pure. */
     static ShareState rewound(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
         boolean isShown = recoveries.stream().anyMatch(recovery -> precedesRecovery(state, recovery.term()));
         return (isShown ? newStart(state, recoveries) : Optional.of(0L))
@@ -92,7 +92,7 @@ final class RecoveredShares {
                 .orElse(state);
     }
 
-    /** Whether a recovery lies between a state and a later term. A state without a term may be younger than the recovery. */
+    /** Whether a recovery lies between a state and a later term. A state without a term may be newer than the recovery. */
     private static boolean precedesRecovery(ShareState state, long laterTerm) {
         return state.term() != 0 && ReplicaGroup.wasLedAloneBetween(QueueImport.partitionTermOf(state), laterTerm);
     }
@@ -101,7 +101,7 @@ final class RecoveredShares {
         return new PartitionKey(state.key().topicId(), state.key().partition());
     }
 
-    /** Retention may have deleted the entry that shows a recovery. All records are new then for a state from far earlier terms. */
+    /** Retention may have deleted the entry that shows a recovery. For a state from a much earlier term, all records are then new. */
     private static List<DescribeLeaders.Recovery> recoveries(LocalPartition hosted) {
         List<DescribeLeaders.Recovery> recoveries = new ArrayList<>(Recoveries.of(hosted));
         long lastDeleted = Recoveries.termAtStart(hosted);

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of {@link ShareRecord}s and of stored states. These formats are stored: a change needs a new number and a new feature level. Pure. */
+/**
+ * Encodes {@link ShareRecord}s and stored states. These are stored formats, so a change needs a new type number and a new feature level.
+ * Pure.
+ */
 final class ShareCodec {
     private static final int OPENED = 1;
     private static final int WRITTEN = 2;
@@ -25,7 +28,7 @@ final class ShareCodec {
     private static final int IMPORTED = 7;
     private static final int IMPORTED_WITH_TERM = 8;
 
-    /** The position is the stored number. */
+    /** A stage is stored as its index in this list. */
     private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
 
     private ShareCodec() {}
@@ -73,7 +76,7 @@ final class ShareCodec {
         return new StateRecord(new byte[] {(byte) type}, out.toBytes(), needs);
     }
 
-    /** Throws a {@link RuntimeException} when the bytes are no record of this version. */
+    /** Throws a {@link RuntimeException} if the bytes are not a valid record. */
     static ShareRecord decode(byte @Nullable [] type, byte @Nullable [] value) {
         if (type == null || type.length != 1 || value == null) {
             throw new IllegalArgumentException("share group state record is missing its type or value");
@@ -158,7 +161,7 @@ final class ShareCodec {
         return new Origin(in.number(), in.integer());
     }
 
-    /** Offsets are distances from the range before, which are mostly small. */
+    /** Offsets are deltas from the previous range, which are usually small. */
     static void write(ByteWriter out, List<Range> ranges) {
         out.number(ranges.size());
         long previous = 0;

@@ -35,12 +35,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Answers the requests about the stored states in one partition of {@code __share_group_state}.
+ * Handles requests for the stored states in one partition of {@code __share_group_state}.
  *
- * <p>The replay checks the epoch and the term of each record. So each decision has a key of its own, many decisions share one sync, and an answer is
- * read from the state after the commit.
+ * <p>Replay checks each record's epoch and term, so decisions need not be serialized. Each has its own key, many share one fsync, and the
+ * response is read from the state after the commit.
  *
- * <p>Threading: safe for use by several threads; does not block.
+ * <p>Threading: thread-safe and non-blocking.
  */
 final class ShareCoordinator implements Coordinator {
     static final String TOPIC = TopicNames.SHARE_GROUP_STATE;
@@ -62,7 +62,7 @@ final class ShareCoordinator implements Coordinator {
         this.image = image;
     }
 
-    /** {@link ShareUpkeep} does the periodic work, because that work asks other brokers. */
+    /** {@link ShareUpkeep} does the periodic work, because that involves requests to other brokers. */
     @Override
     public CompletableFuture<Void> tick() {
         return CompletableFuture.completedFuture(null);
@@ -72,7 +72,7 @@ final class ShareCoordinator implements Coordinator {
         return commit(states -> opening(states, request), states -> {
             Optional<StoredShare> share = states.find(request.key());
             share.ifPresent(found -> checkTerm(found, request.term()));
-            // A reset may have followed this request's record. Its state is not open for the leader.
+            // A reset may have followed this request's record, and its state is not open for the leader.
             if (share.filter(found -> found.term() < request.term()).isPresent()) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the share group state has just changed; try again");
             }
@@ -137,8 +137,8 @@ final class ShareCoordinator implements Coordinator {
     }
 
     CompletableFuture<WriteShareStates.Result> write(List<Write> writes) {
-        // A write that was fenced at the decision has no record. It must not count as stored when the state fits it
-        // later.
+        // A write that was fenced when decided has no record, so it must not count as stored even if it matches the
+        // state later.
         Outcome[] decided = new Outcome[writes.size()];
         return commit(
                 states -> {
@@ -157,7 +157,7 @@ final class ShareCoordinator implements Coordinator {
                         .toList()));
     }
 
-    /** A group's states. The records of an added partition wait before any member has fetched them, so such a partition gets a state at offset 0. */
+    /** A group's states. An added partition has waiting records before any member fetches them, so it gets a state at offset 0. */
     private List<ShareState> withAddedPartitions(ShareStates states, String group) {
         List<ShareState> all = new ArrayList<>();
         Map<UUID, Integer> firstAdded = new LinkedHashMap<>();
@@ -182,7 +182,7 @@ final class ShareCoordinator implements Coordinator {
                 operations.readConfirmed(states -> new ListShareStates.Result(withAddedPartitions(states, group))));
     }
 
-    /** The states of all groups at one moment. */
+    /** A consistent snapshot of all groups' states. */
     CompletableFuture<List<ShareState>> listAll() {
         return ERRORS.translate(() -> operations.readConfirmed(this::all));
     }
@@ -219,9 +219,9 @@ final class ShareCoordinator implements Coordinator {
     }
 
     /**
-     * Imports positions of one group. An empty position deletes a state.
+     * Imports one group's positions. An empty position deletes a state.
      *
-     * @param admit runs where the changes are ordered, and refuses by throwing
+     * @param admit runs in order with the changes, and rejects the import by throwing
      */
     CompletableFuture<Boolean> importPositions(
             Map<ShareState.Key, Optional<QueuePositions.Position>> wanted, Runnable admit) {
@@ -280,7 +280,7 @@ final class ShareCoordinator implements Coordinator {
         return commit(_ -> List.of(new ShareRecord.GroupDeleted(group, version)), states -> states.version(group) == 0);
     }
 
-    /** Deletes the states of deleted topics. The id of a deleted topic never comes again, so the search needs no confirmed state. */
+    /** Deletes the states of deleted topics. Topic IDs are never reused, so an unconfirmed read is enough to find them. */
     CompletableFuture<Boolean> forgetDeletedTopics() {
         return operations
                 .readUnconfirmed(states -> states.all()
@@ -295,7 +295,7 @@ final class ShareCoordinator implements Coordinator {
                         gone.isEmpty() ? CompletableFuture.completedFuture(false) : commit(_ -> gone, _ -> true));
     }
 
-    /** Commits records, or confirms the leader when there are none. Then reads the answer from a state that has the records. */
+    /** Commits records, or confirms leadership if there are none, and then reads the response from a state that includes them. */
     private <T> CompletableFuture<T> commit(
             Function<ShareStates, List<ShareRecord>> decide, Function<ShareStates, T> answer) {
         return ERRORS.translate(() -> operations
@@ -310,7 +310,7 @@ final class ShareCoordinator implements Coordinator {
                         _ -> operations.readUnconfirmed(answer).exceptionallyCompose(ShareCoordinator::afterCommit)));
     }
 
-    /** The records are committed, so a failure to read must not say that nothing was done. */
+    /** The records are committed, so a failed read must not claim that nothing was done. */
     private static <T> CompletableFuture<T> afterCommit(Throwable failure) {
         boolean isVerdict =
                 CoordinatorErrors.hasCode(failure, ErrorCode.FENCED_TERM) || !CoordinatorErrors.isRetriable(failure);

@@ -18,16 +18,16 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Asks the two coordinators of a share group: that of its members, and that of its state.
+ * Sends requests to a share group's two coordinators: the group coordinator for its members, and the share coordinator for its state.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coordinators) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration ONE_TRY = Duration.ofSeconds(1);
 
-    /** Asks the coordinator of a group's state once. Fails with {@code TIMEOUT} as soon as a silent coordinator is replaced. */
+    /** Sends one request to the share coordinator. Fails with {@code TIMEOUT} as soon as an unresponsive coordinator is replaced. */
     <R extends Response> R askStateOnce(String group, Request<R> request, Duration timeout)
             throws InterruptedException {
         BrokerId leader = stateLeader(group);
@@ -38,7 +38,7 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
                 : kernel.peers().askWhile(leads, leader, request, timeout);
     }
 
-    /** A write of a state goes on after a timeout here, as it does on another broker. */
+    /** A local state write continues after a timeout, just as a remote one does. */
     private <R extends Response> R askWithoutCancelling(BrokerId broker, Request<R> request, Duration timeout)
             throws InterruptedException {
         return broker.equals(kernel.self())
@@ -53,9 +53,9 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
     }
 
     /**
-     * Asks the coordinator of a group's state something that can be repeated. Creates the internal topic at its first use.
+     * Sends an idempotent request to the share coordinator. Creates the internal topic on first use.
      *
-     * @throws RequestException {@code UNAVAILABLE} when no coordinator has answered in five seconds
+     * @throws RequestException {@code UNAVAILABLE} if no coordinator responds within five seconds
      */
     <R extends Response> R askState(String group, Request<R> request) throws InterruptedException {
         ensureTopic();
@@ -65,7 +65,7 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
                 timeout -> askStateOnce(group, request, timeout));
     }
 
-    /** The same for a reset. After an unknown outcome a reset is not repeated: the first one could arrive after the group has gone on. */
+    /** Sends a reset. It is not retried after an unknown outcome, because the first attempt could arrive after the group has moved on. */
     void reset(ResetShareStates request) throws InterruptedException {
         ensureTopic();
         var _ = repeat(
@@ -74,7 +74,7 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
                 _ -> askWithoutCancelling(stateLeader(request.group()), request, TIMEOUT));
     }
 
-    /** Whether a share group exists, by the confirmed state of the group's coordinator. */
+    /** Whether a share group exists, according to its coordinator's confirmed state. */
     boolean groupExists(String group) throws InterruptedException {
         return repeat(
                 "the group coordinator",
@@ -83,13 +83,13 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
                         askGroupOnce(group, new CheckShareGroup(group), timeout).exists());
     }
 
-    /** Asks the coordinator of a group's members once. */
+    /** Sends one request to the group coordinator. */
     <R extends Response> R askGroupOnce(String group, Request<R> request, Duration timeout)
             throws InterruptedException {
         return kernel.caller().ask(kernel.caller().coordinatorOf(group, timeout), request, timeout);
     }
 
-    /** The number of the group's partition of the internal topic, which must exist. */
+    /** The group's partition of the internal topic, which must exist. */
     int statePartition(String group) {
         int partitions = kernel.metadata()
                 .image()
@@ -105,7 +105,7 @@ record ShareCoordinators(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
         }
     }
 
-    /** An attempt gets its timeout. The first attempts are short, so that a coordinator that has stopped is left soon. */
+    /** Passes each attempt its timeout. The first ones are short, so that a dead coordinator is abandoned quickly. */
     private static <T> T repeat(String whom, Set<ErrorCode> alsoAfter, ClusterCaller.Attempt<T> attempt)
             throws InterruptedException {
         Set<ErrorCode> after = EnumSet.of(ErrorCode.STORAGE_ERROR);

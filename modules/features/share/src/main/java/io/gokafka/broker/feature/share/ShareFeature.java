@@ -37,10 +37,10 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The records of share groups: sessions, locks, acknowledgements, their stored state, and dead letters. The group feature has the members and the
- * settings of share groups; without it this feature adds nothing.
+ * Record delivery for share groups: sessions, locks, acknowledgements, their stored state, and dead letters. Membership and settings belong
+ * to the group feature, without which this one does nothing.
  *
- * @param clocks gives the time of locks and pauses
+ * @param clocks provides the clock for locks and backoffs
  */
 public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements BrokerFeature {
     private static final ConfigKey<Integer> TOPIC_PARTITIONS = ConfigKey.integer(
@@ -60,12 +60,12 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
             "Give each application a fixed group.id. Delete unused share groups with"
                     + " 'gokafka groups delete --prefix TEXT'.");
 
-    /** With the broker's clock. */
+    /** Uses the broker's clock. */
     public ShareFeature() {
         this(CoordinatorClock::of);
     }
 
-    /** With a clock that does not depend on the broker. */
+    /** Uses a clock that is independent of the broker. */
     public ShareFeature(CoordinatorClock clock) {
         this(_ -> clock);
     }

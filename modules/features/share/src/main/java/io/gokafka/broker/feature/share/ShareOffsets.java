@@ -32,10 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Describes, resets and deletes the offsets of share groups. Runs on the group's coordinator, which knows whether the group has members, and asks the
- * coordinator of the group's state.
+ * Describes, resets and deletes share group offsets. Runs on the group coordinator, which knows whether the group has members, and calls
+ * the share coordinator.
  *
- * <p>Threading: safe for use by several threads. Each request blocks on its own virtual thread.
+ * <p>Threading: thread-safe. Each request blocks on its own virtual thread.
  */
 final class ShareOffsets {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

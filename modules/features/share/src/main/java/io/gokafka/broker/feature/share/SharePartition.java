@@ -25,25 +25,25 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The records of one share group in one partition, as the partition's leader sees them. Decides who gets which records, and what an acknowledgement
- * or a timeout does. Pure: no clock, no I/O. Not thread-safe.
+ * One share group's records in one partition, as its leader sees them. Decides who gets which records, and what acknowledgements and
+ * timeouts do. No clock or I/O. Not thread-safe.
  *
- * <p>Offsets from {@code end} on are new. Each offset before {@code end} is in one place: available, paused, locked, waiting for the dead-letter
- * topic, in a {@link Change} that is not stored yet, or nowhere. An offset that is nowhere is finished. So one stuck record costs one range, however
- * many records pass it.
+ * <p>Offsets from {@code end} on are new. Each earlier offset is in exactly one place: available, paused, locked, waiting for the
+ * dead-letter topic, or in a {@link Change} that is not stored yet. An offset in none of them is finished, so a stuck record costs one
+ * range, however many records overtake it.
  *
- * <p>In an ordered queue no offset is new: {@link KeyOrder} withholds the offsets, and admits each job in its turn.
+ * <p>In an ordered queue no offset is new: {@link KeyOrder} withholds them, and admits each job in its turn.
  */
 final class SharePartition {
-    /** A batch is not acquired to its end beyond so many locks. */
+    /** Beyond this many locks, a batch is not acquired to its end. */
     static final int MAX_LOCKS = 20_000;
 
     /**
-     * The settings and the time of one decision.
+     * The settings and the time for one decision.
      *
-     * @param nanos a steady clock, for locks and for the pauses before retries
-     * @param millis the time of day, for the stored end of a pause
-     * @param maxRanges no new offsets are acquired while there are so many ranges
+     * @param nanos the monotonic time, for locks and retry backoffs
+     * @param millis the wall-clock time, for the stored end of a pause
+     * @param maxRanges the number of ranges at which no new offsets are acquired
      */
     record Moment(ShareGroupConfig config, long nanos, long millis, int maxRanges) {}
 
@@ -59,7 +59,7 @@ final class SharePartition {
         }
     }
 
-    /** Offsets on their way to a stored state. They are neither delivered nor acknowledged before {@link #stored}. */
+    /** Offsets whose new state is being written. They cannot be delivered or acknowledged until {@link #stored}. */
     record Change(List<Transition> transitions) {
         boolean isEmpty() {
             return transitions.isEmpty();
@@ -74,7 +74,7 @@ final class SharePartition {
      * Offsets with their next state.
      *
      * @param companions as in {@link History}
-     * @param dueNanos the range's due time by the steady clock, so that a jump of the wall clock does not change a pause
+     * @param dueNanos the range's due time on the monotonic clock, so that a wall-clock jump does not affect a pause
      */
     record Transition(Range range, long companions, long dueNanos) {
         private Optional<Transition> part(long first, long last) {
@@ -90,9 +90,9 @@ final class SharePartition {
     }
 
     /**
-     * The deliveries of a record so far.
+     * A record's deliveries so far.
      *
-     * @param companions how many records came in the first delivery; later deliveries have a part of that
+     * @param companions how many records were in its first delivery; later deliveries have a fraction of that
      */
     private record History(int count, long companions) {}
 
@@ -120,7 +120,7 @@ final class SharePartition {
     private long dropped;
     private long expired;
 
-    /** No lock ends earlier. Without meaning while there are no locks. */
+    /** No lock expires before this. Meaningless while there are no locks. */
     private long firstDeadline;
 
     SharePartition(ShareState state, List<OffsetGap> gaps, Moment now) {
@@ -158,12 +158,12 @@ final class SharePartition {
         return expired;
     }
 
-    /** How many ranges are in memory. */
+    /** The number of ranges in memory. */
     int ranges() {
         return available.size() + paused.size() + locks.size() + archiving.size() + skipped.size() + storing;
     }
 
-    /** Whether the stored state has all that a later leader needs. */
+    /** Whether the stored state has everything that a later leader needs. */
     boolean isSettled() {
         return locks.isEmpty() && storing == 0 && skipped.isEmpty() && archiving.isEmpty();
     }
@@ -185,7 +185,7 @@ final class SharePartition {
         expired += isExpired ? OffsetGap.countOutside(gaps, first, last + 1) : 0;
     }
 
-    /** The first available offsets from {@code from} on and below {@code readableEnd}, at most so many. */
+    /** The first {@code most} available offsets that are at least {@code from} and below {@code readableEnd}. */
     NavigableSet<Long> available(long from, long readableEnd, long most) {
         NavigableSet<Long> found = new TreeSet<>();
         for (long next = available.firstFrom(from).orElse(readableEnd);
@@ -196,7 +196,7 @@ final class SharePartition {
         return found;
     }
 
-    /** The locks between two offsets, as stored pauses with the delivery count before. So any acknowledgement outranks such a pause. */
+    /** The locks between two offsets, as stored pauses with the previous delivery count, so that any acknowledgement overrides them. */
     List<Range> locksAsPauses(long first, long last, Duration margin, Moment now) {
         return locks.within(first, last).stream()
                 .map(span -> new Range(
@@ -210,7 +210,7 @@ final class SharePartition {
                 .toList();
     }
 
-    /** Makes the records available whose pauses are over. */
+    /** Makes records available once their pauses have ended. */
     void endPauses(Moment now) {
         while (!paused.isEmpty() && paused.element().dueNanos - now.nanos <= 0) {
             makeAvailable(paused.remove());
@@ -245,7 +245,7 @@ final class SharePartition {
         return next < readableEnd ? OptionalLong.of(next) : OptionalLong.empty();
     }
 
-    /** How long it is until the first paused record is due; {@code Long.MAX_VALUE} when no record is paused. */
+    /** The time until the first paused record is due; {@code Long.MAX_VALUE} if none is paused. */
     long nanosUntilDue(Moment now) {
         return paused.isEmpty() ? Long.MAX_VALUE : paused.element().dueNanos - now.nanos;
     }
@@ -254,7 +254,7 @@ final class SharePartition {
      * Acquires records for a claim.
      *
      * @param from an offset that {@link #nextOffset} has returned
-     * @param batches what the log has from that offset on, without leaving a batch out. So offsets between the batches have no records
+     * @param batches the log from that offset on, with no batch omitted, so that offsets between the batches have no records
      */
     void acquire(Claim claim, long from, List<Batch> batches, Moment now) {
         OffsetRanges<History> taken = new OffsetRanges<>();
@@ -280,12 +280,12 @@ final class SharePartition {
         }
     }
 
-    /** Acquires one record, if the record is available and the claim may take it. */
+    /** Acquires one record if it is available and the claim may take it. */
     void acquire(Claim claim, long offset, Moment now) {
         acquire(claim, offset, List.of(new Batch(offset, offset, true)), now);
     }
 
-    /** Takes the available offsets of one batch, then its new offsets. False when the claim must not go on behind the batch. */
+    /** Takes one batch's available offsets, then its new ones. Returns false if the claim must stop at this batch. */
     private boolean take(Claim claim, long first, long last, OffsetRanges<History> taken, Moment now) {
         for (Span<History> span : available.within(first, last)) {
             long size = Math.min(span.size(), admitted(claim, span.value().count) ? room(claim, span.value(), now) : 0);
@@ -316,8 +316,8 @@ final class SharePartition {
     }
 
     /**
-     * How many records of a history the claim may take. As in Kafka, records come in ever smaller portions from half the delivery limit on, and
-     * alone at their last delivery. So a record that crashes its worker does not take its neighbours along.
+     * How many records with this history the claim may take. As in Kafka, deliveries shrink from half the delivery limit on, and the last
+     * has a single record. So a record that crashes its worker does not take its neighbors with it.
      */
     private long room(Claim claim, History history, Moment now) {
         int limit = now.config.deliveryCountLimit();
@@ -352,7 +352,7 @@ final class SharePartition {
         skipDeleted(0, logStartOffset - 1);
     }
 
-    /** As {@link #skipDeleted(long)}, between two offsets. */
+    /** Like {@link #skipDeleted(long)}, between two offsets. */
     void skipDeleted(long first, long last) {
         expired += skip(first, last);
     }
@@ -374,7 +374,7 @@ final class SharePartition {
         return count;
     }
 
-    /** Undoes an acquisition whose answer was never sent. The records do not count as delivered. */
+    /** Undoes an acquisition whose response was never sent. The records do not count as delivered. */
     void giveBack(String member, List<Acquired> acquired) {
         for (Acquired range : acquired) {
             for (Span<Lock> span : locks.within(range.firstOffset(), range.lastOffset())) {
@@ -389,15 +389,16 @@ final class SharePartition {
     /**
      * Applies all acknowledgements, or none.
      *
-     * @throws RequestException {@code INVALID_RECORD_STATE} when the member does not hold an offset; {@code INVALID_REQUEST}
+     * @throws RequestException {@code INVALID_RECORD_STATE} if the member does not hold an offset; {@code INVALID_REQUEST}
      */
     Change acknowledge(String member, List<Acknowledgement> acknowledgements, Moment now) {
         return acknowledge(member, acknowledgements, false, now);
     }
 
     /**
-     * The same during a handover of an ordered queue. The next leader would honour the stored lock of a job that comes back unseen, and only a
-     * higher delivery count outranks that lock. So with {@code countsUnseen}, such a job pays one attempt, though never its last.
+     * Applies acknowledgements during an ordered queue's handover. The next leader would honor the stored lock of a job that is returned
+     * unseen, and only a higher delivery count overrides that lock. So with {@code countsUnseen}, such a job loses one attempt, though
+     * never its last.
      */
     Change acknowledge(String member, List<Acknowledgement> acknowledgements, boolean countsUnseen, Moment now) {
         List<Acknowledgements.Run> runs = Acknowledgements.runs(acknowledgements);
@@ -454,12 +455,15 @@ final class SharePartition {
                         + ": the lock expired, the leader changed, or the record was already acknowledged");
     }
 
-    /** Releases what a member holds, at once: the records have not failed. Each counts as delivered, or a crashing member would loop for ever. */
+    /**
+     * Releases a member's records without a backoff, since they have not failed. Each counts as delivered, or a crashing member would loop
+     * forever.
+     */
     Change releaseAll(String member, Moment now) {
         return releaseWhere(lock -> lock.member.equals(member), now);
     }
 
-    /** Releases the records whose locks have expired, at once: they have waited already. Also stores the skipped offsets. */
+    /** Releases the records whose locks have expired, without a backoff since they have already waited. Also stores the skipped offsets. */
     Change expire(Moment now) {
         if (locks.isEmpty() || now.nanos - firstDeadline < 0) {
             return change(new ArrayList<>());
@@ -518,12 +522,12 @@ final class SharePartition {
         locked -= span.size();
     }
 
-    /** Whether records wait for the dead-letter topic. */
+    /** Whether any records are waiting for the dead-letter topic. */
     boolean hasDeadLetters() {
         return !archiving.isEmpty();
     }
 
-    /** The first offsets that wait for the dead-letter topic, at most so many. They stay until {@link #archive}. */
+    /** The first {@code most} offsets that are waiting for the dead-letter topic. They remain until {@link #archive}. */
     List<Range> deadLetters(int most) {
         List<Range> found = new ArrayList<>();
         long left = most;
@@ -536,7 +540,7 @@ final class SharePartition {
         return found;
     }
 
-    /** Finishes offsets that the dead-letter topic has. */
+    /** Finishes offsets whose dead letters have been written. */
     Change archive(List<Range> written) {
         List<Transition> transitions = new ArrayList<>();
         for (Range range : written) {
@@ -562,7 +566,7 @@ final class SharePartition {
         return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0), 0, 0);
     }
 
-    /** A change is on a majority's disks, and takes effect. Called at most once for each change. */
+    /** Applies a change that is durable on a majority. Call at most once per change. */
     void stored(Change change) {
         storing -= change.transitions.size();
         change.transitions.forEach(this::place);

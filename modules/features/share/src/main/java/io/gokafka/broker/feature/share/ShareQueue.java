@@ -25,17 +25,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One share group in one partition, for one term of this broker's leadership and one epoch of the stored state. Connects a {@link SharePartition}
- * with the log, the stored state and the fetches that wait.
+ * One share group in one partition, for one leadership term and one epoch of the stored state. Connects a {@link SharePartition} to the
+ * log, the stored state and the waiting fetches.
  *
- * <p>Threading: safe for use by several threads. {@code reading} lets one fetch read at a time, so that fetches do not read the same batches. Only
- * {@link #acquire} and {@link #keyWaits} block.
+ * <p>Threading: thread-safe. {@code reading} lets one fetch read at a time, so that fetches do not read the same batches. Only {@link
+ * #acquire} and {@link #keyWaits} block.
  */
 final class ShareQueue {
-    /** A fetch that finds only offsets without records looks at its other partitions after so many reads. */
+    /** A fetch that only finds offsets without records moves on to its other partitions after this many reads. */
     private static final int MAX_READS = 16;
 
-    /** A queue in use learns of a reset or a deletion this late at most, even without acknowledgements. */
+    /** The longest that an active queue takes to learn of a reset or deletion, even without acknowledgements. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration IDLE = Duration.ofMinutes(5);
@@ -51,7 +51,7 @@ final class ShareQueue {
     private final Dispatcher dispatcher;
     private final ReentrantLock reading = new ReentrantLock();
 
-    /** Only the first is woken. A fetch that leaves wakes the next, so one record does not wake all workers. */
+    /** Only the first is woken, and it wakes the next when it leaves, so one record does not wake all workers. */
     private final Queue<WakeUp> waiting = new ConcurrentLinkedQueue<>();
 
     private final Runnable wakeFirst = this::wakeFirst;
@@ -75,7 +75,7 @@ final class ShareQueue {
         this.lastWritten = lastUsed;
     }
 
-    /** A queue on a state that has this leader's term. */
+    /** Creates a queue from a state that has this leader's term. */
     static ShareQueue open(ShareServices services, LocalPartition hosted, ShareState state, StateWriter writer) {
         ShareQueue queue = new ShareQueue(services, hosted, state, writer);
         hosted.replica().highWatermark().call(queue.wakeFirst);
@@ -98,9 +98,10 @@ final class ShareQueue {
         return config.get();
     }
 
-    /** False for good once the term is over, the state was reset, or the queue was closed as idle. */
+    /** Permanently false once the term ends, the state is reset, or the queue is closed as idle. */
     boolean isOpen() {
-        // A change of voters begins a term under the same leader. Lost locks would pause the keys of an ordered queue.
+        // A change of voters starts a new term under the same leader. Losing the locks would pause an ordered queue's
+        // keys.
         boolean leads = isOrdered()
                 ? hosted.replica().hasLedSince(term)
                 : hosted.replica().isLeader() && hosted.replica().role().term() == term;
@@ -114,7 +115,7 @@ final class ShareQueue {
         return configAtLoad.isOrderedByKey();
     }
 
-    /** Whether the dispatcher does not fit the settings. Such a queue delivers nothing, and is loaded again once no record is in use. */
+    /** Whether the dispatcher no longer matches the settings. Such a queue delivers nothing, and is reloaded once no record is in use. */
     private boolean isOutdated(ShareGroupConfig present) {
         return present.isOrderedByKey() != isOrdered()
                 || (isOrdered() && present.isolation() != configAtLoad.isolation());
@@ -140,16 +141,16 @@ final class ShareQueue {
         return services.now(config.get());
     }
 
-    /** A member's fetch includes this queue, even if other queues fill the answer. */
+    /** Records that a member's fetch includes this queue, even if other queues fill the response. */
     void noteFetch(String member) {
         lastUsed = services.nanos();
         dispatcher.fetches(member, now());
     }
 
     /**
-     * Acquires records, and adds them to a delivery. What was acquired stays in the delivery when a read fails.
+     * Acquires records and adds them to a delivery, where they stay even if a later read fails.
      *
-     * @param mayExceed whether a first batch of more than {@code maxBytes} is taken
+     * @param mayExceed whether to accept a first batch larger than {@code maxBytes}
      */
     void acquire(Delivery delivery, int maxBytes, boolean mayExceed) throws InterruptedException {
         noteFetch(delivery.claim().member());
@@ -166,7 +167,8 @@ final class ShareQueue {
             reading.unlock();
         }
         if (isOrdered() && delivery.isEmpty()) {
-            var _ = store(partition -> partition.expire(now())); // a key goes on once its deleted job is stored
+            var _ = store(
+                    partition -> partition.expire(now())); // a key resumes once its deleted job is stored as finished
         }
     }
 
@@ -183,7 +185,7 @@ final class ShareQueue {
                 return true; // deleted meanwhile
             }
             if (e.code() == ErrorCode.OVERLOADED || (e.code() == ErrorCode.STORAGE_ERROR && !delivery.isEmpty())) {
-                // No memory now, or no records from tiered storage. The member gets its records so far.
+                // Memory or tiered storage is unavailable, so the member gets the records acquired so far.
                 return false;
             }
             throw e;
@@ -194,7 +196,7 @@ final class ShareQueue {
         return isOpen() && !isOutdated(now.config()) && dispatcher.hasWork(now);
     }
 
-    /** Empty for a queue without order. May read the log once, because busy workers do not fetch. */
+    /** Empty for an unordered queue. May read the log once, because busy workers do not fetch. */
     Optional<KeyWaits> keyWaits() {
         if (isOutdated(config())) {
             return Optional.empty();
@@ -214,7 +216,7 @@ final class ShareQueue {
         try {
             return nanosUntilRecords();
         } catch (RuntimeException e) {
-            return 0; // the log is closed or damaged: the fetch that reads it reports why
+            return 0; // the log is closed or corrupt, and the fetch that reads it reports why
         }
     }
 
@@ -234,7 +236,7 @@ final class ShareQueue {
         return look(SharePartition::expired);
     }
 
-    /** How long no member has fetched or acknowledged, in nanoseconds; 0 while a fetch waits. */
+    /** The nanoseconds since any member fetched or acknowledged; 0 while a fetch is waiting. */
     long nanosUnused() {
         return waiting.isEmpty() ? services.nanos() - lastUsed : 0;
     }
@@ -270,7 +272,8 @@ final class ShareQueue {
     /**
      * Applies acknowledgements.
      *
-     * @return completes once they are stored, with whether a write was needed. Fails as {@link ShareAcknowledge.PartitionResult} says
+     * @return a future that completes once they are stored, with whether a write was needed. See {@link ShareAcknowledge.PartitionResult}
+     *     for the errors
      */
     CompletableFuture<Boolean> acknowledge(String member, List<Acknowledgement> acknowledgements) {
         lastUsed = services.nanos();
@@ -287,7 +290,7 @@ final class ShareQueue {
         return stored;
     }
 
-    /** Stores the locks of a claim in an ordered queue; completes as {@link #acknowledge}. */
+    /** Stores a claim's locks in an ordered queue. Completes like {@link #acknowledge}. */
     CompletableFuture<Boolean> storeLocks(Claim claim) {
         return store(
                 partition -> partition.expire(now()),
@@ -297,9 +300,9 @@ final class ShareQueue {
     }
 
     /**
-     * See {@link SharePartition#releaseAll}; completes as {@link #acknowledge}.
+     * See {@link SharePartition#releaseAll}. Completes like {@link #acknowledge}.
      *
-     * @param mayStillWork whether only the member's connection has ended. An ordered queue then keeps the locks
+     * @param mayStillWork whether only the member's connection has closed, in which case an ordered queue keeps the locks
      */
     CompletableFuture<Boolean> releaseAll(String member, boolean mayStillWork) {
         dispatcher.left(member);
@@ -308,17 +311,17 @@ final class ShareQueue {
                 : store(partition -> partition.releaseAll(member, now()));
     }
 
-    /** See {@link SharePartition#archive}; completes as {@link #acknowledge}. */
+    /** See {@link SharePartition#archive}. Completes like {@link #acknowledge}. */
     CompletableFuture<Boolean> archive(List<Range> written) {
         return store(partition -> partition.archive(written));
     }
 
-    /** See {@link SharePartition#drop}; completes as {@link #acknowledge}. */
+    /** See {@link SharePartition#drop}. Completes like {@link #acknowledge}. */
     CompletableFuture<Boolean> drop(List<Range> dead) {
         return store(partition -> partition.drop(dead));
     }
 
-    /** Completes when the stored state still has this queue's epoch and term. The queue is closed otherwise. */
+    /** Completes if the stored state still has this queue's epoch and term, and otherwise closes the queue. */
     CompletableFuture<Boolean> verify() {
         lastUsed = services.nanos();
         return send(look(partition -> new Storing(new SharePartition.Change(List.of()), List.of(), partition)));
@@ -345,7 +348,7 @@ final class ShareQueue {
         return storing.answer;
     }
 
-    /** Expires locks, and closes a queue that is over or idle. Does not block. */
+    /** Expires locks, and closes the queue if it is obsolete or idle. Does not block. */
     void tick() {
         long nanos = services.nanos();
         update(partition -> {
@@ -367,7 +370,7 @@ final class ShareQueue {
         }
     }
 
-    /** A change on its way to the stored state. Made under the lock. */
+    /** A change that is being written. Created under the lock. */
     private final class Storing implements StateWriter.Pending {
         private final SharePartition.Change change;
         private final Write write;

@@ -34,7 +34,7 @@ import java.util.function.Function;
 /**
  * The queues that this broker leads. A queue is loaded from its stored state at its first use in a term.
  *
- * <p>Threading: safe for use by several threads; does not block. Each load has a virtual thread.
+ * <p>Threading: thread-safe; does not block. Each load has a virtual thread.
  */
 final class ShareQueues {
     static final long MAX_QUEUES = Math.min(20_000, MemoryAccount.HEAP.partOfHeap(24 << 10));
@@ -57,7 +57,7 @@ final class ShareQueues {
         this.services = services;
     }
 
-    /** Recent while this broker has a queue. */
+    /** Stays active while this broker has a queue. */
     Activity activity() {
         return activity;
     }
@@ -77,9 +77,9 @@ final class ShareQueues {
     }
 
     /**
-     * The queue with the epoch that the stored state has at this call or later. So a member that joins after a reset starts at the new offset.
+     * The queue with the stored state's current or a later epoch, so that a member that joins after a reset starts at the new offset.
      *
-     * @throws RequestException when this broker does not lead the partition, or has too many queues
+     * @throws RequestException if this broker does not lead the partition, or has too many queues
      */
     CompletableFuture<ShareQueue> attach(ShareState.Key key) {
         return open(
@@ -111,7 +111,7 @@ final class ShareQueues {
                             shortage.describe("share partitions on this broker")
                                     + "; close some consumers or add brokers");
                 });
-        // Taken now: records that are produced during the load come after the member's first fetch.
+        // Read now, because records produced during the load come after the member's first fetch.
         long latest = hosted.reader()
                 .end(services.settings().configOf(services.image(), key.group()).isolation());
         CompletableFuture<ShareQueue> load = new CompletableFuture<>();
@@ -148,12 +148,12 @@ final class ShareQueues {
         return true;
     }
 
-    /** A member would take a fenced term for its own. */
+    /** A member would mistake a fenced term for its own. */
     private static Failure forMember(Failure failure) {
         return failure.code() == ErrorCode.FENCED_TERM ? Failure.of(ErrorCode.NO_LEADER, failure.message()) : failure;
     }
 
-    /** Stores this leader's term before anything is delivered. From then on the writes of earlier leaders are refused. */
+    /** Stores this leader's term before anything is delivered, which fences the writes of earlier leaders. */
     private ShareQueue load(ShareState.Key key, LocalPartition hosted, OptionalLong latest)
             throws InterruptedException {
         loads.acquire();
@@ -205,7 +205,7 @@ final class ShareQueues {
             case ShareGroupConfig.OffsetReset.Earliest _ -> hosted.reader().logStartOffset();
             case ShareGroupConfig.OffsetReset.Latest _
             when latest >= hosted.reader().highWatermark() -> latest;
-            // The search refuses while the replica cannot tell which delayed records are due.
+            // The lookup fails while the replica cannot tell which delayed records are due.
             case ShareGroupConfig.OffsetReset.Latest _ ->
                 Math.min(
                         latest,
@@ -223,7 +223,7 @@ final class ShareQueues {
         };
     }
 
-    /** All groups of one partition of the internal topic have one coordinator, so the first group's name finds it for all. */
+    /** All groups in one partition of the internal topic share a coordinator, so the first group's name locates it for all. */
     private StateWriter writerOf(String group) {
         return writers.computeIfAbsent(
                 services.calls().statePartition(group),
@@ -233,7 +233,7 @@ final class ShareQueues {
                         services.clock().nanos()));
     }
 
-    /** {@link ShareQueue#releaseAll} in all queues of a group; completes when that is stored or has failed. */
+    /** Calls {@link ShareQueue#releaseAll} on all of a group's queues. Completes once that is stored or has failed. */
     CompletableFuture<Void> releaseAll(String group, String member, boolean mayStillWork) {
         return CompletableFuture.allOf(all().stream()
                 .filter(queue -> queue.key().group().equals(group) && queue.isOpen())

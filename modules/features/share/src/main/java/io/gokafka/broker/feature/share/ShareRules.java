@@ -36,8 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The rights that the requests of queues need, as in Kafka. A fetch need not name its session's topics, so {@code ShareSessionHandler} checks the
- * rights on the topics of fetches and acknowledgements.
+ * The permissions that queue requests need, as in Kafka. A fetch need not name its session's topics, so {@code ShareSessionHandler} checks
+ * the topic permissions for fetches and acknowledgements.
  */
 final class ShareRules {
     private ShareRules() {}
@@ -92,7 +92,7 @@ final class ShareRules {
         });
     }
 
-    /** A user whom an ACL denies the dead-letter topic adds no topic to the group; see {@link MemberTopics#checkMayOpen}. */
+    /** A user who is denied the dead-letter topic cannot add topics to the group; see {@link MemberTopics#checkMayOpen}. */
     private static CompletableFuture<Map<TopicPartition, Failure>> deniedAdditions(
             AlterShareOffsets request, Caller who) {
         if (who.authorizer().hasAll(who.client())) {

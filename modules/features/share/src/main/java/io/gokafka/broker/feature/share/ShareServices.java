@@ -29,17 +29,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** What the parts of the share feature on one broker have in common. Safe for use by several threads. */
+/** What the parts of the share feature on one broker have in common. Thread-safe. */
 final class ShareServices {
-    /** A queue with so many ranges acquires no new records. */
+    /** A queue with this many ranges acquires no new records. */
     static final int MAX_RANGES = 10_000;
 
-    /** While the broker's queues have more ranges together, {@link #FEW_RANGES} is the limit of each. */
+    /** While the broker's queues have more ranges than this in total, each is limited to {@link #FEW_RANGES}. */
     private static final long MAX_RANGES_PER_BROKER = Math.min(500_000, MemoryAccount.HEAP.partOfHeap(1024));
 
     private static final int FEW_RANGES = 50;
 
-    /** A coordinator cannot refuse an acknowledgement. So {@link #FEW_RANGES} also holds while the stored states take this multiple of their limit. */
+    /**
+     * A coordinator cannot reject an acknowledgement, so {@link #FEW_RANGES} also applies while the stored states exceed this multiple of
+     * their limit.
+     */
     private static final double MAX_STORED_RATIO = 2;
 
     private final Kernel kernel;
@@ -84,7 +87,7 @@ final class ShareServices {
         return calls;
     }
 
-    /** For the batches that queues look at. Nobody holds this memory while waiting for a client. */
+    /** The budget for batches that queues inspect. It is never held while waiting for a client. */
     MemoryBudget reads() {
         return reads;
     }
@@ -109,7 +112,7 @@ final class ShareServices {
         T run() throws InterruptedException;
     }
 
-    /** Nobody interrupts the work: members must stay out of the group until a reset has ended. */
+    /** The work is never interrupted, because members must stay out of the group until a reset has finished. */
     <T> CompletableFuture<T> inBackground(Work<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         Thread.ofVirtual().name("share-offsets").start(() -> {
@@ -126,12 +129,12 @@ final class ShareServices {
         return new SharePartition.Moment(config, nanos(), clock.millis(), maxRanges);
     }
 
-    /** Notes how many ranges all queues have. */
+    /** Records the total number of ranges in all queues. */
     void countRanges(long ranges) {
         maxRanges = ranges > MAX_RANGES_PER_BROKER || stored.usedRatio() > MAX_STORED_RATIO ? FEW_RANGES : MAX_RANGES;
     }
 
-    /** The present settings of a group. They are parsed again only when they have changed. */
+    /** A group's current settings, which are only parsed again when they change. */
     Supplier<ShareGroupConfig> configOf(String group) {
         record Parsed(Map<String, String> own, ShareGroupConfig config) {}
         AtomicReference<Parsed> last = new AtomicReference<>(new Parsed(Map.of(), settings.configOf(Map.of())));
@@ -146,7 +149,7 @@ final class ShareServices {
         };
     }
 
-    /** The same for one partition, whose topic may require a stricter isolation. */
+    /** A group's settings for one partition, whose topic may require a stricter isolation level. */
     Supplier<ShareGroupConfig> configOf(String group, TopicPartition partition) {
         Supplier<ShareGroupConfig> ofGroup = configOf(group);
         return () -> {
@@ -185,7 +188,7 @@ final class ShareServices {
         return new RequestException(ErrorCode.UNKNOWN_TOPIC_ID, "unknown topic ID " + id);
     }
 
-    /** The topic of a name; throws {@code UNKNOWN_TOPIC}. */
+    /** Looks up a topic by name. Throws {@code UNKNOWN_TOPIC}. */
     ClusterImage.Topic topic(String name) {
         return image().topic(name)
                 .orElseThrow(() -> new RequestException(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One member's session with this broker: the next epoch, and the partitions to fetch.
  *
- * <p>Threading: safe for use by several threads. {@link ShareSessions} changes the epoch and the partitions under its lock.
+ * <p>Threading: thread-safe. {@link ShareSessions} changes the epoch and the partitions under its lock.
  */
 final class ShareSession {
     record Id(String group, String member) {}
@@ -74,7 +74,7 @@ final class ShareSession {
         return id;
     }
 
-    /** The address of the connection that has opened the session. */
+    /** The address of the connection that opened the session. */
     String remote() {
         return remote;
     }
@@ -99,12 +99,12 @@ final class ShareSession {
         return partitions;
     }
 
-    /** Notes that a partition was the first to fill an answer. The partitions behind it got only the rest, and keep their turns. */
+    /** Records that a partition was the first to fill a response. Those after it only got the remainder, and keep their turns. */
     void giveTurn(Entry entry) {
         entry.lastTurn = turns.incrementAndGet();
     }
 
-    /** Uses up an epoch. A fetch that waits ends: its member has something to say. */
+    /** Advances the epoch, and ends any waiting fetch because its member has sent a new request. */
     void advance(long nanos) {
         nextEpoch = after(nextEpoch);
         lastUsed = nanos;
@@ -115,7 +115,7 @@ final class ShareSession {
         return epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
     }
 
-    /** Whether no request has come since the one of this epoch. */
+    /** Whether the request with this epoch is the latest. */
     boolean isLatest(int epoch) {
         return !closed && nextEpoch == after(epoch);
     }
@@ -129,7 +129,7 @@ final class ShareSession {
         wake();
     }
 
-    /** Names the fetch to wake. A fetch that was named before is woken, so that it ends or names itself again. */
+    /** Registers the fetch to wake. Any previous one is woken, so that it ends or registers again. */
     void waitOn(WakeUp fetch) {
         WakeUp before = waiting.getAndSet(fetch);
         if (before != null && !before.equals(fetch)) {

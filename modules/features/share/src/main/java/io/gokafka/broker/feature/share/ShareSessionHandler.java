@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Handles the requests of share sessions. Epochs and acknowledgements are applied on the caller's thread, so in the order of the requests. A fetch
- * goes on in a {@link FetchAttempt} on its own thread.
+ * Handles share session requests. Epochs and acknowledgements are applied on the caller's thread, which preserves request order. A fetch
+ * then continues in a {@link FetchAttempt} on its own thread.
  */
 final class ShareSessionHandler {
     private static final int MAX_MEMBER_LENGTH = 255;
@@ -32,9 +32,9 @@ final class ShareSessionHandler {
     private static final int MAX_BYTES = 16 << 20;
 
     /**
-     * What became of one partition's acknowledgements.
+     * The outcome of one partition's acknowledgements.
      *
-     * @param storedBy the queue whose write was stored; empty when there was no write
+     * @param storedBy the queue whose write was stored; empty if there was no write
      */
     record Acknowledged(Optional<Failure> failure, Optional<ShareQueue> storedBy) {
         static final Acknowledged NOTHING = new Acknowledged(Optional.empty(), Optional.empty());
@@ -120,7 +120,7 @@ final class ShareSessionHandler {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** The futures never fail. They are in the order of the request. */
+    /** The futures are in request order, and never fail. */
     private Map<SharedPartition, CompletableFuture<Acknowledged>> apply(
             ShareSession.Id id, List<PartitionAcknowledgements> partitions, MemberTopics topics) {
         Map<SharedPartition, CompletableFuture<Acknowledged>> all = new LinkedHashMap<>();

@@ -17,15 +17,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The share sessions of this broker, with Kafka's rules for epochs. Pure: the caller gives the time.
+ * This broker's share sessions, with Kafka's rules for epochs. The caller supplies the time.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class ShareSessions {
-    /** Of all sessions together. */
+    /** The limit for all sessions together. */
     static final int MAX_PARTITIONS = (int) Math.min(200_000, MemoryAccount.HEAP.partOfHeap(2 << 10));
 
-    /** Longer than a fetch can wait. A transport without connections never says that a member is gone. */
+    /** Longer than a fetch can wait. A connectionless transport never reports that a member is gone. */
     static final Duration IDLE = Duration.ofMinutes(2);
 
     /**
@@ -54,7 +54,7 @@ final class ShareSessions {
     }
 
     /**
-     * Checks and uses up a request's epoch, and changes the session's partitions. A refused request changes nothing.
+     * Checks and advances a request's epoch, and updates the session's partitions. A rejected request changes nothing.
      *
      * @param remote the client's address
      * @throws RequestException {@code SHARE_SESSION_NOT_FOUND}, {@code INVALID_SHARE_SESSION_EPOCH} or {@code SHARE_SESSION_LIMIT_REACHED}
@@ -139,7 +139,7 @@ final class ShareSessions {
         session.close();
     }
 
-    /** Closes a session that a connection has opened; false when there is no such session. */
+    /** Closes a session that this connection opened. Returns false if there is none. */
     boolean closeFrom(ShareSession.Id id, String remote) {
         lock.lock();
         try {
@@ -154,7 +154,7 @@ final class ShareSessions {
         }
     }
 
-    /** Closes the sessions that were idle for {@link #IDLE} beyond their locks. Their members hold no records any more. */
+    /** Closes the sessions that have been idle for {@link #IDLE} beyond their lock duration, so their members hold no records. */
     void expire(long nanos) {
         lock.lock();
         try {

@@ -13,7 +13,7 @@ import io.gokafka.broker.request.RequestRouter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The handlers of the requests that brokers send to the coordinator of a group's state. They refuse what the replay could not apply. */
+/** Handles the requests that brokers send to a share coordinator, rejecting anything that replay could not apply. */
 final class ShareStateHandlers {
     private final CoordinatorRuntime<ShareCoordinator> coordinators;
 

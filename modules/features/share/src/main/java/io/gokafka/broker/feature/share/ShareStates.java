@@ -24,14 +24,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The stored states of the share groups in one partition of {@code __share_group_state}. Owned by the thread of its state machine. */
+/** The stored share group states in one partition of {@code __share_group_state}. Confined to its state machine's thread. */
 final class ShareStates implements BudgetedState {
     private static final int IMAGE_FORMAT = 2;
 
     /** The format of older snapshots, which lack the counts of dropped and expired records. */
     private static final int IMAGE_WITHOUT_LOSSES = 1;
 
-    /** The bytes of heap for one unit of {@link #weight}. */
+    /** The heap size of one unit of {@link #weight}, in bytes. */
     static final int BYTES_PER_WEIGHT = 110;
 
     private static final class Group {
@@ -43,7 +43,7 @@ final class ShareStates implements BudgetedState {
     private final StateBudget.Share memory;
     private final Map<String, Group> groups = new LinkedHashMap<>();
 
-    /** The source of epochs and versions. It outlives deleted groups, so no epoch comes twice. */
+    /** The source of epochs and versions. It outlives deleted groups, so an epoch is never reused. */
     private long counter;
 
     ShareStates(Supplier<FeatureLevel> level) {
@@ -60,17 +60,17 @@ final class ShareStates implements BudgetedState {
         return memory;
     }
 
-    /** Lets the {@link #weight} grow; see {@link StateBudget.Share#checkGrowth}. */
+    /** Checks that the {@link #weight} may grow; see {@link StateBudget.Share#checkGrowth}. */
     void checkGrowth(String group, long addedWeight) {
         memory.checkGrowth("share group", group, addedWeight * BYTES_PER_WEIGHT);
     }
 
-    /** The same for a restore or a link; see {@link StateBudget.Share#checkImport}. */
+    /** Checks that a restore or a link may add weight; see {@link StateBudget.Share#checkImport}. */
     void checkImport(long addedWeight) {
         memory.checkImport(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
     }
 
-    /** Whether a group's team may add so much to the {@link #weight}, which may reach {@code maxWeight}. */
+    /** Whether a group's team may add this much to the {@link #weight}, which is limited to {@code maxWeight}. */
     boolean hasRoom(String group, long addedWeight, long maxWeight) {
         return memory.hasRoomForBytes(group, addedWeight * BYTES_PER_WEIGHT, maxWeight * BYTES_PER_WEIGHT);
     }
@@ -84,7 +84,7 @@ final class ShareStates implements BudgetedState {
         return level.get();
     }
 
-    /** The number of states and of their ranges: a measure of the memory. */
+    /** The number of states and ranges, as a measure of memory. */
     long weight() {
         return memory.bytes() / BYTES_PER_WEIGHT;
     }
@@ -148,7 +148,10 @@ final class ShareStates implements BudgetedState {
         }
     }
 
-    /** The term is 0: the new epoch fences all earlier writers. Dead records that are not delivered again still wait for the dead-letter topic. */
+    /**
+     * The term is 0, because the new epoch fences all earlier writers. Dead records that are not redelivered keep waiting for the
+     * dead-letter topic.
+     */
     private void begin(ShareState.Key key, long start, Origin origin) {
         List<ShareState.Range> dead =
                 find(key).map(share -> share.deadBefore(start)).orElse(List.of());

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The work on stored states that no request asks for: forgetting deleted topics and groups, and having dead letters written after a failover. Also
- * lists statistics for all states that this broker coordinates.
+ * Background work on stored states: cleans up deleted topics and groups, and resumes dead letters after a failover. Also lists statistics
+ * for all states that this broker coordinates.
  *
- * <p>Threading: one worker calls {@link #look}; {@link #queues} is safe for use by several threads. Both block.
+ * <p>Threading: one worker calls {@link #look}, and {@link #queues} is thread-safe. Both block.
  */
 final class ShareUpkeep implements QueueUsage {
     static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -64,7 +64,7 @@ final class ShareUpkeep implements QueueUsage {
         return states;
     }
 
-    /** Returns whether each coordinator has told all of its states. */
+    /** Returns whether every coordinator reported all of its states. */
     private boolean read(
             Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek, Consumer<List<ShareState>> reader)
             throws InterruptedException {

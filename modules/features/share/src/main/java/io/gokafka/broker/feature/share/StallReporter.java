@@ -16,15 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Finds the queues that have unfinished records and no member that fetches, and reports them to their groups' coordinators. A stalled member
- * goes on with its heartbeats, so its session does not end. {@link ProgressWatch} covers the queues that are not loaded.
+ * Finds queues with unfinished records that no member is fetching, and reports them to their group coordinators. A stalled member keeps
+ * sending heartbeats, so its session does not expire. {@link ProgressWatch} covers the queues that are not loaded.
  *
- * <p>Threading: one worker calls {@link #look}, which blocks. Each report has a virtual thread.
+ * <p>Threading: one worker calls {@link #look}, which blocks. Each report gets a virtual thread.
  */
 final class StallReporter {
     static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** For the next look, the report, and the next member's first fetch. */
+    /** Allows for the next check, the report, and the next member's first fetch. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ final class StallReporter {
     private final ShareQueues queues;
     private final Semaphore reports = new Semaphore(MAX_REPORTS);
 
-    /** The queues that were reported lately, each with the moment from which it is reported again. */
+    /** The recently reported queues, each with the time when it may be reported again. */
     private final Map<ShareState.Key, Long> reported = new ConcurrentHashMap<>();
 
     StallReporter(ShareServices services, ShareQueues queues) {
@@ -43,7 +43,9 @@ final class StallReporter {
         this.queues = queues;
     }
 
-    /** As long as possible, so that slow members keep their partitions. Another member must have the partition when the locks end. */
+    /**
+     * As long as possible, so that slow members keep their partitions, but another member must have the partition when the locks expire.
+     */
     private static Duration timeout(ShareGroupConfig config) {
         Duration latest =
                 config.recordLockDuration().minus(config.heartbeatInterval()).minus(MARGIN);
@@ -68,7 +70,7 @@ final class StallReporter {
         }
     }
 
-    /** Locked records count too: they need a member as soon as their locks end. */
+    /** Locked records count too, because they need a member as soon as their locks expire. */
     private static boolean isStalled(ShareQueue queue) {
         return queue.nanosUnused() >= timeout(queue.config()).toNanos()
                 && (queue.look(SharePartition::locked) > 0 || queue.nanosUntilWork() == 0)

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Sends the writes of this broker's queues to one partition of {@code __share_group_state}. The writes that arrive while requests are under way go
- * together in the next request. A write without an answer is sent again until its outcome is known, or its queue gives it up.
+ * Sends the writes of this broker's queues to one partition of {@code __share_group_state}. Writes that arrive while requests are in flight
+ * are batched into the next one. A write without a response is retried until its outcome is known or its queue abandons it.
  *
- * <p>Threading: safe for use by several threads; {@link #add} does not block. Virtual threads send while there are writes.
+ * <p>Threading: thread-safe; {@link #add} does not block. Virtual threads send as long as there are writes.
  */
 final class StateWriter {
-    /** With one request at a time, a write would wait for the commit before its own. */
+    /** With only one request in flight, each write would also wait for the previous commit. */
     private static final int MAX_SENDERS = 3;
 
     private static final int MAX_RANGES = 5_000;
@@ -37,17 +37,20 @@ final class StateWriter {
     interface Pending {
         Write write();
 
-        /** The outcome is known. Called at most once. */
+        /** Called at most once, when the outcome is known. */
         void settled(Outcome outcome);
 
-        /** The outcome has been unknown for five seconds, or the write is given up. May be called again, and just after {@link #settled}. */
+        /**
+         * Called when the outcome has been unknown for five seconds, or the write is abandoned. May be called repeatedly, even just after
+         * {@link #settled}.
+         */
         void late(Failure why);
 
-        /** Whether the write is sent again after a failure. */
+        /** Whether to retry the write after a failure. */
         boolean isWanted();
     }
 
-    /** Sends one request; throws {@link RequestException} when there is no answer. */
+    /** Sends one request. Throws {@link RequestException} if there is no response. */
     interface Coordinator {
         WriteShareStates.Result ask(WriteShareStates request, Duration timeout) throws InterruptedException;
     }
@@ -70,7 +73,7 @@ final class StateWriter {
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Waiting> queue = new ArrayDeque<>();
 
-    /** The writes that may still become late, queued or sent, the oldest first. */
+    /** The queued and in-flight writes that may still become late, oldest first. */
     private final Queue<Waiting> timed = new ConcurrentLinkedQueue<>();
 
     private int senders;
@@ -88,7 +91,7 @@ final class StateWriter {
             Waiting waiting = new Waiting(pending, nanos.getAsLong());
             queue.add(waiting);
             timed.add(waiting);
-            // A write that finds others in the queue goes with them: a sender is on its way.
+            // A write that finds others in the queue goes with them, since a sender is already coming.
             starts = senders < MAX_SENDERS && (senders == 0 || queue.size() == 1);
             senders += starts ? 1 : 0;
         } finally {
@@ -99,7 +102,7 @@ final class StateWriter {
         }
     }
 
-    /** Reports the late writes. The senders cannot do that: all senders may be waiting for a silent coordinator. For one thread. */
+    /** Reports late writes. The senders cannot, because all may be waiting for an unresponsive coordinator. Single-threaded. */
     void tick() {
         long now = nanos.getAsLong();
         for (Waiting first = timed.peek();
@@ -117,7 +120,7 @@ final class StateWriter {
         for (List<Waiting> batch = next(); !batch.isEmpty(); batch = next()) {
             List<Outcome> outcomes;
             try {
-                // Short at first, to leave a coordinator that has stopped. Longer later, for one that is slow.
+                // Short at first, to abandon a dead coordinator quickly, and longer later, for a slow one.
                 outcomes = ask(batch, FIRST_TIMEOUT.multipliedBy(1L << Math.clamp(timeouts - 3, 0, 5)));
                 timeouts = 0;
             } catch (InterruptedException | RuntimeException e) {
@@ -143,12 +146,12 @@ final class StateWriter {
         return outcomes;
     }
 
-    /** The sender ends when the result is empty. */
+    /** An empty result ends the sender. */
     private List<Waiting> next() {
         List<Waiting> batch = new ArrayList<>();
         lock.lock();
         try {
-            // The key of a write counts as some ranges, and a long group name as more.
+            // A write's key counts as a few ranges, and a long group name as more.
             for (int ranges = 0; ranges < MAX_RANGES && !queue.isEmpty(); ) {
                 batch.add(queue.remove());
                 Write write = batch.getLast().pending.write();
@@ -175,7 +178,7 @@ final class StateWriter {
         try {
             Thread.sleep(ShareCoordinators.PAUSE);
         } catch (InterruptedException _) {
-            // Nobody interrupts a sender. The writes go on without the pause.
+            // Senders are never interrupted. If one is, it just skips the backoff.
         }
         lock.lock();
         try {

@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * The stored state of one share group in one partition; see {@link ShareState}. Not thread-safe.
  *
- * <p>A record's state only grows: by its stage, then by its delivery count. A merge keeps the greater state of each offset. So writes can be
- * repeated and can overtake each other.
+ * <p>A record's state only increases, ordered by stage and then by delivery count, and a merge keeps the greater one for each offset.
+ * Writes can therefore be repeated and reordered.
  */
 final class StoredShare {
     private record Value(Stage stage, int count, long dueTime) {}
@@ -77,7 +77,7 @@ final class StoredShare {
         return unfinished.all().stream().anyMatch(span -> span.value().stage != Stage.AVAILABLE);
     }
 
-    /** The records before an offset that wait for the dead-letter topic. */
+    /** The records before an offset that are waiting for the dead-letter topic. */
     List<Range> deadBefore(long offset) {
         return unfinished.within(0, offset - 1).stream()
                 .filter(span -> span.value().stage != Stage.AVAILABLE)
@@ -89,7 +89,7 @@ final class StoredShare {
         term = Math.max(term, leaderTerm);
     }
 
-    /** What becomes of a write now. */
+    /** The outcome that a write would have now. */
     Outcome check(Write write) {
         if (write.epoch() != epoch) {
             return Outcome.FENCED_EPOCH;
@@ -110,7 +110,8 @@ final class StoredShare {
 
     private void merge(Range range) {
         if (range.lastOffset() >= end) {
-            // Acquiring is not stored, so members may hold the offsets before the range. Those are not finished.
+            // Acquisitions are not stored, so members may hold the offsets before the range, which are therefore not
+            // finished.
             unfinished.put(end, range.lastOffset(), new Value(Stage.AVAILABLE, 0, 0));
             end = range.lastOffset() + 1;
         }

@@ -1,4 +1,7 @@
-/** The records of share groups: sessions, locks, acknowledgements and their stored state. {@code docs/development/queue-internals.md} has the design. */
+/**
+ * Record delivery for share groups: sessions, locks, acknowledgements and their stored state. {@code docs/development/queue-internals.md}
+ * describes the design.
+ */
 @NullMarked
 package io.gokafka.broker.feature.share;
 

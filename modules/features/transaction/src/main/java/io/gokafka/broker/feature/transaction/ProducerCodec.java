@@ -18,10 +18,10 @@ import java.util.UUID;
  * lists are prefixed with their count.
  *
  * <pre>
- * key     type (1), transactional id
- * value   version (1), id, epoch, previous: 0, or 1 and id and epoch, timeout, state, number, started, last use, partitions;
+ * key     type (1), transactional ID
+ * value   version (1), ID, epoch, previous: 0, or 1 and ID and epoch, timeout, state, number, started, last use, partitions;
  *         null removes the producer
- * partitions   [topic, its id: two numbers, metadata index, [delta from the previous partition, or from 0]]
+ * partitions   [topic, its ID: two numbers, metadata index, [delta from the previous partition, or from 0]]
  * state   0 empty, 1 ongoing, 2 committing, 3 aborting, 4 committed, 5 aborted
  * </pre>
  *

@@ -13,7 +13,7 @@ enum Part {
 
     private final String word;
 
-    @SuppressWarnings("ImmutableEnumChecker") // never changed
+    @SuppressWarnings("ImmutableEnumChecker") // never modified
     private final byte[] header;
 
     Part(String word, String header) {
@@ -25,12 +25,14 @@ enum Part {
         return word;
     }
 
-    @Nullable ByteBuffer of(RawRecord record) {
+    @Nullable
+    ByteBuffer of(RawRecord record) {
         return this == KEY ? record.key() : record.value();
     }
 
     /** The header that names this part's schema. */
-    @Nullable ByteBuffer headerOf(RawRecord record) {
+    @Nullable
+    ByteBuffer headerOf(RawRecord record) {
         return record.lastHeader(header);
     }
 

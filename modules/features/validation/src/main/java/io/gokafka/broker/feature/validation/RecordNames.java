@@ -23,14 +23,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The names that the record name strategies make subjects of: an Avro record's full name, a Protobuf message's full name, a JSON Schema's title.
+ * The names from which the record name strategies build subjects: an Avro record's or Protobuf message's full name, or a JSON Schema's
+ * title.
  *
- * <p>Threading: safe for use by several threads. Blocks while a schema is parsed.
+ * <p>Threading: thread-safe. Blocks while a schema is parsed.
  */
 final class RecordNames {
     private static final int MAX_CACHED = 10_000;
 
-    /** No subject is longer. */
+    /** The maximum length of a subject. */
     private static final int MAX_LENGTH = 1024;
 
     private static final int VARINT_BYTES = 5;
@@ -81,7 +82,7 @@ final class RecordNames {
         return parsed(schema, each -> each.messageName(Arrays.copyOf(indexes.array(), indexes.position())));
     }
 
-    /** The check reads no payload of a plugin's format, and so cannot choose among several messages. */
+    /** The check does not read the payload of a plugin's format, so it cannot choose among several messages. */
     private static Optional<String> onlyName(ParsedSchema schema) {
         List<String> names = schema.messageNames();
         return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();

@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.validation;
 
 /**
- * Whether the keys and the values of a topic must begin with a registered schema id.
+ * Whether a topic's keys and values must start with a registered schema ID.
  *
- * @param key what keys must be like
- * @param value what values must be like
+ * @param key the requirement for keys
+ * @param value the requirement for values
  */
 record SchemaDemands(Demand key, Demand value) {
 
@@ -23,13 +23,13 @@ record SchemaDemands(Demand key, Demand value) {
             this.text = text;
         }
 
-        /** As Kafka's serialisers name the strategy, without a package. */
+        /** The strategy's class name in Kafka's serializers, without the package. */
         String text() {
             return text;
         }
     }
 
-    /** What is demanded of keys, or of values. The strategy has no effect while the demand is off. */
+    /** The requirement for keys or for values. The strategy has no effect while it is off. */
     record Demand(boolean isOn, Strategy strategy) {}
 
     /** Whether records have to be checked. */

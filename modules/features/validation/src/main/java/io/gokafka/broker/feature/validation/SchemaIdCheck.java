@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Accepts a key or a value whose schema id or GUID is a version of the subject that the topic's strategy names. What this broker knows is enough to
- * accept a record. Only an answer of the registry's leader can refuse an id.
+ * Accepts a key or value whose schema ID or GUID is a version of the subject that the topic's strategy names. This broker's own knowledge
+ * is enough to accept a record, but only the registry's leader can reject an ID.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class SchemaIdCheck implements AppendCheck {
     private static final int MAX_LISTED = 5;
@@ -167,7 +167,10 @@ final class SchemaIdCheck implements AppendCheck {
                                     + ". Point the producer's schema.registry.url at this cluster, or run 'gokafka schemas import'"));
         }
 
-        /** The registry's own codes would mislead: they tell a producer that its batch may be written, or that another broker leads. */
+        /**
+         * The registry's own error codes would mislead a producer into thinking that its batch may have been written, or that the leader
+         * has moved.
+         */
         private RequestException noAnswer(String why) {
             return new RequestException(
                     ErrorCode.OVERLOADED,

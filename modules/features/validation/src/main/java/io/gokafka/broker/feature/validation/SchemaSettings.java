@@ -47,7 +47,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
         return ALL;
     }
 
-    /** Whether a name is one of these settings. Only a cluster with the feature level of schemas may store them. */
+    /** Whether a name is one of these settings. */
     static boolean contains(String name) {
         return ALL.stream().anyMatch(setting -> setting.name().equals(name));
     }
@@ -58,7 +58,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
     }
 
     /**
-     * Refuses a setting and its alias with different values.
+     * Rejects a setting and its alias with different values.
      *
      * @throws RequestException {@code INVALID_CONFIG}
      */

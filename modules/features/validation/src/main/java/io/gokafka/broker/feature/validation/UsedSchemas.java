@@ -21,20 +21,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads which schemas the records of a batch use. Null keys and values use none. Each method throws {@link RequestException} with
- * {@code INVALID_RECORD} when the records cannot be read.
+ * Determines which schemas a batch's records use. Null keys and values use none. Each method throws {@link RequestException} with {@code
+ * INVALID_RECORD} if the records cannot be read.
  *
- * @param parts the parts that are read
- * @param protobufKeys the schemas whose message indexes are read too
+ * @param parts the parts to read
+ * @param protobufKeys the schemas whose message indexes are also read
  */
 record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufKeys) {
-    /** The registry's ids begin with 1. */
+    /** The registry's IDs start at 1. */
     static final SchemaKey NO_ID = SchemaKey.of(0);
 
-    /** Bounds the memory, and the questions to the registry. */
+    /** Bounds the memory, and the number of registry lookups. */
     static final int MAX_SCHEMAS = 1000;
 
-    /** No schema has a message at this place. */
+    /** A message path that no schema has. */
     private static final List<Integer> MALFORMED = List.of(-1);
 
     /**
@@ -45,7 +45,7 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
      */
     record Use(Part part, SchemaKey schema, List<Integer> message) {}
 
-    /** The different uses, in the order of the records. */
+    /** The distinct uses, in record order. */
     Set<Use> all() {
         return read(records -> {
             Set<Use> uses = new LinkedHashSet<>();
@@ -63,7 +63,7 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
         });
     }
 
-    /** The records with a use, counted from 0. */
+    /** The zero-based indexes of the records with a use. */
     List<Integer> recordsWith(Use wanted) {
         return read(records -> {
             List<Integer> found = new ArrayList<>();

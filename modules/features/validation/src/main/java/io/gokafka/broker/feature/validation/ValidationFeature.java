@@ -7,14 +7,14 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureState;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
 
-/** Checks the schema ids of produced records, on a broker that has a schema registry. */
+/** Checks the schema IDs of produced records, on a broker that has a schema registry. */
 public final class ValidationFeature implements BrokerFeature {
     @Override
     public int order() {
         return 20;
     }
 
-    /** The settings that demand schema ids travel with their topics. */
+    /** The validation settings are exported with their topics. */
     @Override
     public FeatureState state() {
         return FeatureState.NONE;

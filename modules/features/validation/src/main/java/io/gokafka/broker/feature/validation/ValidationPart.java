@@ -10,7 +10,7 @@ import io.gokafka.broker.topic.TopicConfig;
 import java.util.Map;
 import java.util.Optional;
 
-/** Refuses topic settings about schema ids that cannot hold. */
+/** Rejects schema validation settings that cannot work. */
 public final class ValidationPart implements MetadataPart {
     @Override
     public void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {

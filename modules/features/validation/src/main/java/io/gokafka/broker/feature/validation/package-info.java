@@ -1,4 +1,4 @@
-/** Checks the schema ids of the records that are produced to topics which demand them. The schema registry is another feature. */
+/** Validates the schema IDs of records produced to topics that require them. The schema registry is a separate feature. */
 @NullMarked
 package io.gokafka.broker.feature.validation;
 

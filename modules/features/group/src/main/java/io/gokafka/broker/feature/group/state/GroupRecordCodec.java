@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * key     type, group, then by type
  *   1     offset   topic, partition
  *   2     header   -
- *   3     member   member id
- *   4     target   member id
+ *   3     member   member ID
+ *   4     target   member ID
  *   5     classic  -
- *   6     pending  topic, partition, producer id
- *   7     end      producer id
+ *   6     pending  topic, partition, producer ID
+ *   7     end      producer ID
  *   8     share    -
- *   9     sharer   member id
+ *   9     sharer   member ID
  *   10    fence    -
  * value   version (1 unless noted), then by type; null removes what the key names
  *   1     offset   see {@link OffsetCodec}

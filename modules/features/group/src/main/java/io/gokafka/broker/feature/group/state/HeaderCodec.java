@@ -14,7 +14,7 @@ import java.util.SortedMap;
  *
  * <pre>
  * version 1  epoch, empty since, [topic, partition count]
- * version 2  also [index of the topic in that list, or -1 and the topic; the topic's id; metadata index]
+ * version 2  also [index of the topic in that list, or -1 and the topic; the topic's ID; metadata index]
  * </pre>
  */
 final class HeaderCodec {

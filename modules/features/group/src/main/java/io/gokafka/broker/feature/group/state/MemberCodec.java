@@ -12,8 +12,8 @@ import java.util.Optional;
  * Encodes a {@link Member}, after its version.
  *
  * <pre>
- * 1   client id, remote, rebalance timeout in ms, [topic], epoch, previous epoch, assigned, revoking
- * 2   the same, then instance id?, rack?, pattern?, assignor?, and 0, or 1 and for a classic-protocol
+ * 1   client ID, remote, rebalance timeout in ms, [topic], epoch, previous epoch, assigned, revoking
+ * 2   the same, then instance ID?, rack?, pattern?, assignor?, and 0, or 1 and for a classic-protocol
  *     member: session timeout in ms, [name, metadata]
  * ?   0 if absent, otherwise 1 and the string
  * </pre>

@@ -14,7 +14,7 @@ import java.util.UUID;
  * <pre>
  * version 1  offset, metadata, commit time
  * version 2  also the term
- * version 3  also the topic's id (16 bytes, length-prefixed), metadata index
+ * version 3  also the topic's ID (16 bytes, length-prefixed), metadata index
  * version 4  as version 3, for an imported offset
  * version 5  as version 3, then whether it is imported, and a list of integer pairs that is ignored,
  *            for a restored offset

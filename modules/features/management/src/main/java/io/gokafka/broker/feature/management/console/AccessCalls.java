@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Users and rules. */
+/** The API calls for users and ACLs. */
 final class AccessCalls {
     private record User(String name, boolean superUser, List<String> mechanisms) {}
 
@@ -63,7 +63,7 @@ final class AccessCalls {
 
     private static Object setPassword(Call call, String user, boolean exists) {
         String password = call.fields().required("password");
-        // The credentials with the user's current salts show the broker whether the password is unchanged.
+        // Credentials hashed with the user's current salts let the broker detect an unchanged password.
         List<DescribeUsers.User> current = exists && call.has(Right.cluster(Operation.DESCRIBE))
                 ? call.ask(new DescribeUsers()).users().stream()
                         .filter(each -> each.name().equals(user))
@@ -128,7 +128,7 @@ final class AccessCalls {
     }
 
     private static <E> E constant(Fields fields, String name, E[] all, Function<E, String> text) {
-        var _ = fields.required(name); // no default: the first operation is "all"
+        var _ = fields.required(name); // no default, because the first operation is "all"
         List<String> words = Arrays.stream(all).map(text).toList();
         return all[words.indexOf(fields.choice(name, words))];
     }

@@ -18,9 +18,9 @@ import io.gokafka.broker.http.KnownHosts;
 import java.util.Optional;
 
 /**
- * Who may use the console for what, before any rule is asked. Every web page can make a browser send requests to a loopback address, and
- * can point its own name there. So names are checked, and a change needs a header that other sites cannot send. A proxy on this machine
- * can publish a loopback port without a trace in the request, so only the {@link ConsoleToken} in that header marks a visitor as local.
+ * Decides who may use the console for what, before ACLs apply. Any web page can make a browser send requests to a loopback address, and can
+ * point its own host name there. So host names are checked, and changes need a header that other sites cannot send. A local proxy can
+ * expose a loopback port without leaving a trace in the request, so only the {@link ConsoleToken} in that header marks a visitor as local.
  */
 final class Admission {
     private static final String HEADER = "gokafka-console";
@@ -56,7 +56,7 @@ final class Admission {
         return visits;
     }
 
-    /** The client of {@code /metrics}. */
+    /** Authenticates a client of {@code /metrics}. */
     RequestContext scraper(HttpRequest request) throws InterruptedException {
         RequestContext client = login.observer(request);
         if (isAnonymous(client) && !hosts.admits(request)) {
@@ -65,7 +65,7 @@ final class Admission {
         return client;
     }
 
-    /** The client of a request to the API; throws {@link RequestException} when it is not let in. */
+    /** Authenticates a client of the API. Throws {@link RequestException} if it is rejected. */
     RequestContext client(HttpRequest request) throws InterruptedException {
         if (request.header("sec-fetch-site").matches("cross-site|same-site")) {
             throw forbidden("cross-site requests to this API are not allowed");
@@ -82,7 +82,7 @@ final class Admission {
         return client;
     }
 
-    /** Why a client may change nothing here, if that is so. */
+    /** The reason why a client may not make changes, if any. */
     Optional<String> noChanges(RequestContext client, HttpRequest request) {
         boolean mayChange = switch (mode) {
             case WRITE -> true;
@@ -103,7 +103,7 @@ final class Admission {
         return isOnLoopback && token.matches(request.header(HEADER));
     }
 
-    /** Why a client is shown no records, if that is so. */
+    /** The reason why a client may not see records, if any. */
     Optional<String> noRecords(RequestContext client, HttpRequest request) {
         return switch (records) {
             case EVERYWHERE -> Optional.empty();

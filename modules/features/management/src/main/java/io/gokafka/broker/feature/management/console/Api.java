@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Lets a request in, finds its route, and writes its answer or its failure as JSON. Safe for use by several threads. */
+/** Authenticates a request, routes it, and writes its response or error as JSON. Thread-safe. */
 final class Api {
     private static final int LARGE_BODY = 32 << 10;
     private static final Duration FOR_TURN = Duration.ofSeconds(3);
@@ -62,7 +62,7 @@ final class Api {
         if (objection.isPresent()) {
             throw Admission.forbidden(objection.get());
         }
-        byte[] body = request.isGet() ? new byte[0] : request.body().get(); // a slow sender holds no turn
+        byte[] body = request.isGet() ? new byte[0] : request.body().get(); // a slow sender must not hold a slot
         boolean isHeavy = route.kind() == Route.Kind.SHOWS_RECORDS || body.length > LARGE_BODY;
         try (Turns.Turn turn = (isHeavy ? heavy : light).take(client.session().user())) {
             Fields fields = request.peer().compute(() -> Fields.of(request, body));
@@ -79,7 +79,7 @@ final class Api {
         }
     }
 
-    /** A broker that is cut off may not have heard of what was asked for. */
+    /** An isolated broker may not know about the requested resource yet. */
     private HttpAnswer refusal(RequestException refused) {
         int status = HttpAnswer.statusOf(refused.code());
         Problem problem = new Problem(

@@ -12,10 +12,11 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
- * What the console works with.
+ * The console's dependencies.
  *
- * @param requests the whole cluster, behind the rules; for a {@link Call}, also behind the quotas
- * @param collector has unfiltered statistics; callers must remove what a user may not see, as they must for {@code image} and {@code cluster}
+ * @param requests reaches the whole cluster, subject to ACLs and, for a {@link Call}, to quotas
+ * @param collector has unfiltered statistics. Callers must remove what a user may not see, as they must for {@code image} and {@code
+ *     cluster}
  */
 public record Backend(
         BrokerId self,
@@ -28,7 +29,7 @@ public record Backend(
         ClientConcerns concerns,
         SchemaCache schemas,
         Visits visits) {
-    /** The same behind the quotas, for one call. */
+    /** This backend with quotas applied, for one call. */
     Backend throttled(ThrottledRequests.Pause pause) {
         return new Backend(
                 self,

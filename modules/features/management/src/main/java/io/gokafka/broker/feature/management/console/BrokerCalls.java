@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The overview, the replicas of a broker, and moves. */
+/** The API calls for the overview, a broker's replicas, and reassignments. */
 final class BrokerCalls {
     private static final int MAX_REPLICAS = 1000;
 

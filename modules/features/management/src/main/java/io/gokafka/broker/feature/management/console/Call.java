@@ -32,18 +32,18 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * One request to the API, by a client that was let in.
+ * One API request from an authenticated client.
  *
  * @param name the topic, group, broker or user in its path
  */
 record Call(Backend backend, RequestContext client, HttpRequest request, String name, Fields fields, Gaps gaps)
         implements ClusterAccess {
-    /** The answer to a change that has nothing more to tell. */
+    /** The response to a change that has nothing to report. */
     static final Map<String, Object> DONE = Map.of();
 
     private static final Duration STATS_TIMEOUT = Duration.ofMillis(300);
 
-    /** Asks the cluster, with the client's rights. */
+    /** Sends a request to the cluster with the client's permissions. */
     @Override
     public <R extends Response> R ask(Request<R> question) {
         return await(backend.requests().submit(question, client));
@@ -110,7 +110,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         return clusterStats;
     }
 
-    /** A topic as it is now, if it exists and the client may see it. */
+    /** A topic's current metadata, if it exists and the client may see it. */
     @Override
     public Metadata.Topic topic(String topic) {
         Metadata.Result found = ask(new Metadata(List.of(topic), false, false));
@@ -121,7 +121,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         return found.topics().getFirst();
     }
 
-    /** One page of a list, by the fields {@code search}, {@code offset} and {@code limit}. The stream runs in {@link #compute}. */
+    /** One page of a list, selected by the fields {@code search}, {@code offset} and {@code limit}. The stream runs in {@link #compute}. */
     <T> Page<T> page(Stream<T> all, Function<T, String> searched) {
         String search = fields.text("search").orElse("").strip();
         int offset = fields.integer("offset", 0, Integer.MAX_VALUE).orElse(0);
@@ -135,7 +135,7 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
                 found.size(), offset, found.stream().skip(offset).limit(limit).toList());
     }
 
-    /** The order that the field {@code sort} asks for: as it is, which is by name, or by a value with the largest first. */
+    /** The order that the {@code sort} field requests: the existing order by name, or descending by a value. */
     <T> Comparator<T> order(Map<String, ToDoubleFunction<T>> stats) {
         String chosen = fields.choice(
                 "sort",

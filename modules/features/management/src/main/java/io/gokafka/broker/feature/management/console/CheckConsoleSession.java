@@ -8,10 +8,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Asks the broker that has issued a session token of the console about that token.
+ * Validates a console session token with the broker that issued it.
  *
- * @param digest the SHA-256 of the token, in hexadecimal
- * @param logsOut whether the session ends with this request
+ * @param digest the token's SHA-256, in hexadecimal
+ * @param logsOut whether this request ends the session
  */
 public record CheckConsoleSession(String digest, boolean logsOut) {
     private static final PeerRequest.Codec<CheckConsoleSession> QUESTION = new PeerRequest.Codec<>(
@@ -21,7 +21,7 @@ public record CheckConsoleSession(String digest, boolean logsOut) {
             },
             in -> new CheckConsoleSession(in.readUTF(), in.readBoolean()));
 
-    /** The name and the formats. */
+    /** The request's name and wire format. */
     public static final PeerRequest<CheckConsoleSession, Result> KIND = new PeerRequest<>(
             "management.check-session-with-groups",
             QUESTION,

@@ -26,16 +26,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Sends chosen dead letters back, all or none. The transactional id and the {@link RedriveProgress} are those of {@code queues redrive}, so no
- * letter is sent by both. For one use.
+ * Atomically redrives selected dead letters. It shares its transactional ID and {@link RedriveProgress} with {@code queues redrive}, so no
+ * dead letter is sent by both. Single use.
  */
 final class ChosenRedrive {
     private static final Duration STATS_TIMEOUT = Duration.ofSeconds(4);
 
-    /** The place of a record. */
+    /** A record's location. */
     record Place(TopicPartition partition, long offset) {}
 
-    /** {@code skipped} letters were done before, or are duplicates. */
+    /** The {@code skipped} dead letters were already redriven, or are duplicates. */
     record Result(int sent, int skipped) {}
 
     private interface Action {
@@ -46,7 +46,7 @@ final class ChosenRedrive {
         Optional<T> read(Record record, Optional<UUID> topicId) throws InterruptedException;
     }
 
-    /** A letter whose record has still to be read from its topic, unless the letter had a copy. */
+    /** A dead letter whose record must still be read from its topic, unless it included a copy. */
     private record Opened(DeadLetter letter, long writtenAt, boolean hadCopy) {}
 
     private final Call call;
@@ -59,7 +59,7 @@ final class ChosenRedrive {
     }
 
     Result run(List<Place> chosen) throws InterruptedException {
-        // Groups that read uncommitted records would get the records of an abort. So all letters are checked first.
+        // Groups that read uncommitted records would see an aborted redrive, so all dead letters are checked first.
         Map<Place, DeadLetter> letters = new LinkedHashMap<>();
         for (Place place : chosen) {
             open(place, (letter, _) -> letters.put(place, letter));
@@ -108,7 +108,7 @@ final class ChosenRedrive {
                         Map.Entry::getKey, each -> each.getValue().toOffset()));
     }
 
-    /** Runs an action on the dead record of a letter, while that record has its reservation. */
+    /** Runs an action on a dead letter's original record while its memory is reserved. */
     private void open(Place place, Action action) throws InterruptedException {
         Opened opened = this.<Opened>read(place, (record, _) -> {
                     Optional<DeadLetter> own = DeadLetter.of(record)
@@ -184,7 +184,7 @@ final class ChosenRedrive {
         return topic;
     }
 
-    /** Whoever may write to the dead-letter topic can invent a letter that names any topic. */
+    /** Anyone who may write to the dead-letter topic can forge a dead letter that names any topic. */
     private Optional<String> harmTo(Metadata.Topic topic) throws InterruptedException {
         String name = topic.name();
         if (QueueCalls.figures(call).stream().noneMatch(each -> each.topic().equals(name))) {

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One transaction with the rights of a console's user. Beginning it fences the earlier producer of its id. For one virtual thread. */
+/**
+ * One transaction with a console user's permissions. Beginning it fences the previous producer with its ID. Confined to one virtual thread.
+ */
 final class ConsoleTransaction implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConsoleTransaction.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -49,7 +51,7 @@ final class ConsoleTransaction implements AutoCloseable {
         this.producer = new ProducerIdentity(begun.producerId(), begun.producerEpoch());
     }
 
-    /** A group's offsets. They are final if only producers of this id commit them. */
+    /** A group's offsets, which are final if only producers with this ID commit them. */
     Map<TopicPartition, CommittedOffset> offsets(String group) throws InterruptedException {
         FetchOffsets.Result found = ask(call, new FetchOffsets(group, Optional.empty(), Optional.empty(), true));
         if (!found.unstable().isEmpty()) {
@@ -68,7 +70,7 @@ final class ConsoleTransaction implements AutoCloseable {
                 sequences.merge(new TopicPartition(topic.name(), partition), 1, Integer::sum) - 1);
         builder.transactional();
         builder.append(call.backend().clock().millis(), content.key(), content.value(), headers);
-        // The record may have fitted its topic only when compressed.
+        // The record may only have fit in its topic when compressed.
         RecordBatch batch = call.compute(() -> RewrittenBatch.compressedIfSmaller(builder.build(), Compression.GZIP));
         needsAbort = true;
         var _ = ask(
@@ -106,7 +108,7 @@ final class ConsoleTransaction implements AutoCloseable {
         needsAbort = false;
     }
 
-    /** The coordinator may still be ending the earlier transaction. */
+    /** Retries, because the coordinator may still be ending the previous transaction. */
     private static <R extends Response> R ask(Call call, Request<R> request) throws InterruptedException {
         Deadline deadline = Deadline.in(STEP_TIMEOUT);
         while (true) {

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Where a scan stands in each partition: between two records, so that one cursor serves both directions. The text is {@code 0:17,1:?}. A
- * question mark stands for a partition that could not be read yet, and each later step tries that partition again. For one thread.
+ * A scan's position in each partition. It lies between two records, so one cursor serves both directions. The text form is {@code
+ * 0:17,1:?}, where a question mark is a partition that could not be read yet, and that each later step retries. Single-threaded.
  */
 final class Cursor {
     static final String NEWEST = "newest";
@@ -39,7 +39,7 @@ final class Cursor {
         this.offsets = offsets;
     }
 
-    /** The cursor of the field {@code cursor}, or else the one that {@code from} and {@code partition} name. Asks the partitions. */
+    /** The cursor in the {@code cursor} field, or else the one that {@code from} and {@code partition} describe. Queries the partitions. */
     static Cursor open(Call call, Metadata.Topic topic, ScanQuery query) {
         Optional<String> sent = call.fields().text("cursor");
         Cursor cursor = new Cursor(
@@ -90,7 +90,7 @@ final class Cursor {
                 .collect(Collectors.joining(","));
     }
 
-    /** All partitions are asked side by side, so that a scan waits only once for brokers that are down. */
+    /** All partitions are queried in parallel, so that a scan waits only once for brokers that are down. */
     private Place place(Call call, Metadata.Topic topic, int partition, ScanQuery query) {
         TopicPartition where = new TopicPartition(topic.name(), partition);
         OptionalLong known = offsets.getOrDefault(partition, OptionalLong.empty());
@@ -110,7 +110,7 @@ final class Cursor {
         }
     }
 
-    /** One offset for several partitions counts as far as each has it. */
+    /** One offset for several partitions is clamped to each partition's range. */
     private long first(Call call, TopicPartition where, ScanQuery query) {
         String from = call.fields()
                 .text("from")

@@ -17,28 +17,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The dead letters of a share group. */
+/** The API calls for a share group's dead letters. */
 final class DeadLetterCalls {
     private static final int PAGE = 20;
     private static final int MAX_CHOSEN = 100;
 
-    /** A letter's own facts pass through the scan as the first headers of the dead record. */
+    /** A dead letter's own details pass through the scan as the first headers of the original record. */
     private static final List<String> FACTS = List.of("origin", "reason", "deliveries");
 
     /**
-     * One letter.
+     * One dead letter.
      *
-     * @param record the letter's place and time, with the copy of the dead record if there is one
-     * @param done whether a redrive has sent the letter or passed over it; empty when the user may not know
+     * @param record its location and time, with the copy of the original record if there is one
+     * @param done whether a redrive has sent or skipped it; empty if the user may not know
      */
     private record Letter(String origin, String reason, int deliveries, Optional<Boolean> done, RecordView record) {}
 
-    /** {@code cursor} leads to older letters, and {@code left} offsets stand before it. */
+    /** {@code cursor} leads to older dead letters, and there are {@code left} offsets before it. */
     private record Letters(String topic, List<Letter> letters, String cursor, long left) {}
 
     private DeadLetterCalls() {}
 
-    /** The group's dead-letter topic, whatever the user's rights. */
+    /** The group's dead-letter topic, regardless of the user's permissions. */
     static Optional<String> topicName(Call call) {
         Map<String, String> settings =
                 call.backend().image().get().groupConfigs().getOrDefault(call.name(), Map.of());
@@ -46,7 +46,7 @@ final class DeadLetterCalls {
                 .filter(name -> !name.isEmpty());
     }
 
-    /** The newest letters first. */
+    /** Lists dead letters, newest first. */
     static Object list(Call call) {
         var _ = call.fields().only("cursor", "decode", "keyFormat", "valueFormat");
         Metadata.Topic topic = topic(call);
@@ -109,7 +109,7 @@ final class DeadLetterCalls {
                         view.transaction()));
     }
 
-    /** Sends chosen letters back. */
+    /** Redrives the selected dead letters. */
     static Object redrive(Call call) throws InterruptedException {
         Fields fields = call.fields().only("letters", "force");
         Metadata.Topic topic = topic(call);

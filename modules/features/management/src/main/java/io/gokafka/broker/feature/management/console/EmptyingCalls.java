@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Emptying a topic takes two calls, so that only the records which the preview has counted are deleted. */
+/** Emptying a topic takes two calls, so that only the records counted in the preview are deleted. */
 final class EmptyingCalls {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

@@ -17,9 +17,12 @@ import java.util.Deque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** The records of one fetch, forward or backward. A batch is decompressed when its turn comes. {@link #next} is CPU work. For one thread. */
+/**
+ * Iterates over the records of one fetch, forward or backward, decompressing each batch when it is reached. {@link #next} is CPU work.
+ * Single-threaded.
+ */
 final class FetchedRecords implements AutoCloseable {
-    /** A record is in its batch, decoded, and searched as text. */
+    /** A record is in memory in its batch, decoded, and as searchable text. */
     private static final int COPIES = 3;
 
     private static final int MAX_UNPACKED_BYTES = 32 << 20;
@@ -28,7 +31,7 @@ final class FetchedRecords implements AutoCloseable {
     private static final MemoryBudget UNPACKED =
             MemoryAccount.HEAP.pooled("console-decompression", MemoryAccount.HEAP.partOfHeap(8));
 
-    /** A batch can be read only forward. So many of its records are kept to go backward, and a later fetch gets the others. */
+    /** A batch can only be read forward. This many of its records are buffered for going backward, and a later fetch gets the rest. */
     private static final int MAX_REVERSED = 20_000;
 
     private final Deque<RecordBatch> batches = new ArrayDeque<>();
@@ -42,10 +45,10 @@ final class FetchedRecords implements AutoCloseable {
     private Iterator<RawRecord> records = Collections.emptyIterator();
 
     /**
-     * Takes the answer to a fetch. Waits for memory, so the caller is a virtual thread.
+     * Wraps a fetch response. Waits for memory, so call it on a virtual thread.
      *
      * @param from the offset that was fetched
-     * @param cursor forward, the records from this offset on are wanted; backward, those before it
+     * @param cursor the records from this offset on are wanted when going forward, and those before it when going backward
      */
     static FetchedRecords of(Fetch.PartitionResult read, long from, long cursor, boolean isBackward) {
         LoadedBatches loaded = load(read);
@@ -57,7 +60,7 @@ final class FetchedRecords implements AutoCloseable {
         }
     }
 
-    /** The batches of an answer, within the console's budget. Waits for memory. */
+    /** Loads a response's batches within the console's budget. Waits for memory. */
     static LoadedBatches load(Fetch.PartitionResult read) {
         return LoadedBatches.of(
                 read.records(), READS.reserve((long) COPIES * read.records().size()));
@@ -90,7 +93,7 @@ final class FetchedRecords implements AutoCloseable {
         return reached;
     }
 
-    /** Where the cursor stands after all records. */
+    /** The cursor's position after all records. */
     long cursorAtEnd() {
         return isBackward ? Math.min(lowest, before) : reached;
     }
@@ -101,7 +104,8 @@ final class FetchedRecords implements AutoCloseable {
     }
 
     /** Null after the last record. */
-    @Nullable Record next() {
+    @Nullable
+    Record next() {
         while (true) {
             while (records.hasNext()) {
                 RawRecord raw = records.next();

@@ -13,16 +13,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a client has sent by name: in a JSON object, or in the query. A wrong value throws {@link RequestException} that names the field. */
+/**
+ * The named values that a client sent in a JSON object or the query string. An invalid value throws a {@link RequestException} that names
+ * the field.
+ */
 record Fields(Map<?, ?> values) {
-    /** A field of the body overrides one of the query. */
+    /** A field in the body overrides one in the query string. */
     static Fields of(HttpRequest request, byte[] body) {
         Map<String, @Nullable Object> all = new HashMap<>(request.parameters());
         all.putAll(JsonBody.parse(body));
         return new Fields(all);
     }
 
-    /** Refuses other fields: one that is misspelt would change something else than was meant. */
+    /** Rejects any other fields, because a misspelled one would make a different change than intended. */
     Fields only(String... names) {
         values.keySet().stream()
                 .filter(name -> !List.of(names).contains(String.valueOf(name)))
@@ -42,7 +45,7 @@ record Fields(Map<?, ?> values) {
         return Optional.ofNullable(value).map(String::valueOf);
     }
 
-    /** Empty also for empty text, which is what a form sends. */
+    /** Also empty for an empty string, which is what a blank form field sends. */
     Optional<String> text(String name) {
         return exact(name).filter(text -> !text.isEmpty());
     }
@@ -55,7 +58,7 @@ record Fields(Map<?, ?> values) {
         return choice(name, List.of("false", "true")).equals("true");
     }
 
-    /** One of some words; the first is the default. */
+    /** One of the allowed words, of which the first is the default. */
     String choice(String name, Collection<String> allowed) {
         String word = text(name).orElse(allowed.iterator().next());
         if (!allowed.contains(word)) {
@@ -103,7 +106,7 @@ record Fields(Map<?, ?> values) {
         return values.get(name) == null ? new Fields(Map.of()) : asObject(name, values.get(name));
     }
 
-    /** The fields of an object; null stands as empty. */
+    /** An object's fields, with null as empty. */
     Map<String, Optional<String>> texts(String name) {
         Fields object = object(name);
         return object.values.keySet().stream()
@@ -122,7 +125,7 @@ record Fields(Map<?, ?> values) {
         return new RequestException(ErrorCode.INVALID_REQUEST, message);
     }
 
-    /** Without the values, as one may be a password. */
+    /** Omits the values, since one may be a password. */
     @Override
     public String toString() {
         return values.keySet().toString();

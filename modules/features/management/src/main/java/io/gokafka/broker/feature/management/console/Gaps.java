@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
 
-/** What is missing or old in the answer to one call. The sentences become the answer's field {@code incomplete}. Safe for use by several threads. */
+/** Collects what is missing or stale in the response to one call. The sentences become its {@code incomplete} field. Thread-safe. */
 final class Gaps {
     private final Set<String> sentences = new CopyOnWriteArraySet<>();
 
-    /** Each answer rests on this broker's copy of the metadata. */
+    /** Every response depends on this broker's copy of the metadata. */
     Gaps(Backend backend) {
         if (!backend.collector().knowsMetadataLeader()) {
             String down = backend.cluster().brokers().stream()
@@ -33,7 +33,7 @@ final class Gaps {
         sentence.ifPresent(sentences::add);
     }
 
-    /** An answer without gaps stays as it is. */
+    /** A response without gaps is returned unchanged. */
     Object addedTo(Object answer) {
         if (sentences.isEmpty()) {
             return answer;

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 final class GroupCalls {
     private static final int NAMED_TOPICS = 5;
 
-    /** {@code topics} names the first few of {@code topicCount}. {@code growing} is about the lag over all topics. A {@code partial} lag lacks a partition. */
+    /**
+     * {@code topics} lists the first few of {@code topicCount}. {@code growing} refers to the lag over all topics. A {@code partial} lag is
+     * missing a partition.
+     */
     private record Row(
             String name,
             GroupState state,
@@ -83,7 +86,7 @@ final class GroupCalls {
                 group.isPartial());
     }
 
-    /** The history is over all its topics, so it is only for who sees them all. */
+    /** The history covers all of the group's topics, so it is only shown to users who may see them all. */
     static Object describe(Call call) throws InterruptedException {
         DescribeGroup.Result group = group(call);
         Map<String, Long> lags = new TreeMap<>();
@@ -115,7 +118,7 @@ final class GroupCalls {
         return Call.DONE;
     }
 
-    /** To look for a coordinator would create the topic of offsets, and a visitor who only looks must change nothing. */
+    /** Looking up a coordinator would create the offsets topic, and a read must not change anything. */
     static DescribeGroup.Result group(Call call) {
         call.needs(Right.group(Operation.DESCRIBE, call.name()));
         if (call.backend().image().get().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {

@@ -24,11 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The offsets of a group, as they are now. A reset is two calls, so that exactly what the preview has shown is set. */
+/** The API calls for a group's current offsets. A reset takes two calls, so that it applies exactly what the preview showed. */
 final class OffsetCalls {
     private static final int MAX_PARTITIONS = 10_000;
 
-    /** {@code next} is the offset that the group reads next: the committed one, or the start without a commit and when retention has passed the group. */
+    /**
+     * {@code next} is the offset that the group reads next: the committed one, or the log start if there is no commit or retention has
+     * overtaken it.
+     */
     private record Row(
             String topic,
             int partition,

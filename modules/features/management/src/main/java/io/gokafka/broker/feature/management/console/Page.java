@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A part of a list.
+ * One page of a list.
  *
- * @param total how many the whole list has
- * @param offset how many come before this part
+ * @param total the size of the whole list
+ * @param offset the number of entries before this page
  */
 record Page<T>(int total, int offset, List<T> items) {
-    /** A part of a list that lacks {@code omitted} entries to save memory. A search does not see those entries. */
+    /** A page of a list from which {@code omitted} entries were dropped to save memory. Searches do not see those. */
     record Partial<T>(int total, int offset, List<T> items, int omitted) {}
 
-    /** The answer for a list that may lack entries. */
+    /** The response for a list that may be missing entries. */
     Object lacking(int omitted) {
         return omitted == 0 ? this : new Partial<>(total, offset, items, omitted);
     }

@@ -19,11 +19,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one partition for one step of a {@link Scan}, and passes at least one record or batch. The caller's virtual thread fetches records
- * and schemas. Decompressing, decoding and searching run on platform threads, while the caller waits. For one use.
+ * Reads one partition for one step of a {@link Scan}, advancing by at least one record or batch. The caller's virtual thread fetches
+ * records and schemas, and waits while platform threads decompress, decode and search. Single use.
  */
 final class PartitionScan {
-    /** A task may take a second, so searches have threads of their own. */
+    /** A task may take a second, so searches have their own threads. */
     private static final CpuThreads THREADS = new CpuThreads("searches", Scan.AT_ONCE, 4 * Scan.AT_ONCE);
 
     private static final int MAX_FETCH_BYTES = 1 << 20;
@@ -46,7 +46,7 @@ final class PartitionScan {
     /** How many offsets before the cursor the next backward fetch begins. */
     private long span;
 
-    /** Begins at an offset, and reads for about {@code nanos}. */
+    /** Starts at an offset, and reads for about {@code nanos}. */
     PartitionScan(Call call, ScanQuery query, RecordDecoder decoder, int partition, long offset, long nanos) {
         this.call = call;
         this.query = query;
@@ -60,7 +60,7 @@ final class PartitionScan {
         span = query.limit();
     }
 
-    /** After a {@link RequestException}, {@link #found} and {@link #offset} still fit together. */
+    /** {@link #found} and {@link #offset} stay consistent even after a {@link RequestException}. */
     void read() {
         try {
             while (true) {
@@ -101,7 +101,7 @@ final class PartitionScan {
         return OffsetGap.countOutside(gaps, cursor, end);
     }
 
-    /** False when the fetch has to be repeated at a later offset, or with more bytes. */
+    /** Returns false if the fetch must be repeated at a later offset or with more bytes. */
     private boolean fetch() {
         long from = query.isBackward() ? Math.max(start, OffsetGap.stepBack(gaps, offset, span)) : offset;
         Fetch.Partition wanted = new Fetch.Partition(call.name(), partition, from, bytes, Fetch.ANY_TERM);
@@ -117,7 +117,7 @@ final class PartitionScan {
             try (FetchedRecords records = FetchedRecords.of(read, from, offset, query.isBackward())) {
                 if (query.isBackward() && records.reached() < Math.min(offset, end)) {
                     narrow(from, records.reached());
-                    return records.reached() == from; // the leader has held the records back, so the cursor stays
+                    return records.reached() == from; // the leader withheld the records, so the cursor stays
                 }
                 take(records);
                 return true;
@@ -125,7 +125,7 @@ final class PartitionScan {
         }
     }
 
-    /** A backward fetch must reach the cursor. Once the bytes are at their limit, each try at least halves the span. */
+    /** A backward fetch must reach the cursor. Once the size is at its limit, each attempt at least halves the span. */
     private void narrow(long from, long reached) {
         if (bytes < MAX_FETCH_BYTES) {
             bytes = Math.min(MAX_FETCH_BYTES, 4 * bytes);
@@ -151,7 +151,7 @@ final class PartitionScan {
     }
 
     private void take(FetchedRecords records) {
-        Deadline until = Deadline.in(time); // what was fetched gets time of its own
+        Deadline until = Deadline.in(time); // the fetched records get their own time
         Optional<Record> waiting = compute(() -> take(records.next(), records, until));
         while (waiting.isPresent()) {
             Record record = waiting.get();
@@ -160,7 +160,7 @@ final class PartitionScan {
         }
     }
 
-    /** Stops at a record whose schema has to be fetched, and returns that record. */
+    /** Stops at a record whose schema must be fetched, and returns it. */
     private Optional<Record> take(@Nullable Record first, FetchedRecords records, Deadline until) {
         for (Record record = first; record != null; record = records.next()) {
             Optional<Record> shown = query.shown().apply(record);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A partition in the API. {@code missing} says why each replica that is not in sync is so. */
+/** A partition in the API. {@code missing} gives the reason for each out-of-sync replica. */
 record PartitionView(
         String topic,
         int partition,

@@ -4,14 +4,14 @@ import io.gokafka.api.request.ListOffsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 
-/** Places in a partition as the API names them. */
+/** Parses the API's names for positions in a partition. */
 final class Positions {
     static final ListOffsets.Query START = new ListOffsets.Query.Earliest();
     static final ListOffsets.Query END = new ListOffsets.Query.Latest();
 
     private Positions() {}
 
-    /** Reads {@code start}, {@code end} or a time; {@code others} is what a mistake is told of besides times. */
+    /** Parses {@code start}, {@code end} or a time. {@code others} lists the alternatives to a time in the error message. */
     static ListOffsets.Query parse(String text, String others) {
         try {
             return switch (text) {

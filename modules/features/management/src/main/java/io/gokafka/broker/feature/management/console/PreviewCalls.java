@@ -11,9 +11,9 @@ import io.gokafka.broker.metadata.decision.DeletionGuards;
 import java.util.List;
 import java.util.Optional;
 
-/** What a change would do, for the console's questions. These calls change nothing. */
+/** Previews of changes, for the console's confirmation dialogs. These calls change nothing. */
 final class PreviewCalls {
-    /** {@code loss} is in words, and is absent when no record would be deleted. */
+    /** {@code loss} describes the records that would be deleted, and is absent if there are none. */
     private record Preview(List<String> changes, Optional<String> loss, long records) {
         static Preview of(List<String> changes, RecordLoss loss) {
             return new Preview(

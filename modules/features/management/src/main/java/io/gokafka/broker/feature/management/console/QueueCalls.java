@@ -38,7 +38,7 @@ final class QueueCalls {
             OptionalLong blocked,
             List<Line> longestLines) {}
 
-    /** Has no key: the page reads the blocking record as it reads any record, with the user's rights. */
+    /** Omits the key, because the page reads the blocking record like any other, with the user's permissions. */
     private record Line(String topic, int partition, KeyWaits keyWaits, boolean mayRead) {}
 
     private record Partition(

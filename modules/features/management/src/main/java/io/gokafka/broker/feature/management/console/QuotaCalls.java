@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Quotas. As on the command line, the name {@code *} stands for the default of each user, client id or address. */
+/** The API calls for quotas. As on the command line, {@code *} names the default for every user, client ID or address. */
 final class QuotaCalls {
     private static final String EACH = "*";
 
-    /** The limits are texts by Kafka's names, because the API rounds numbers. */
+    /** The limits use Kafka's names, and are strings because the API rounds numbers. */
     private record Row(
             String name,
             Optional<String> user,
@@ -38,7 +38,7 @@ final class QuotaCalls {
                 Row::name);
     }
 
-    /** A limit of null is removed. Limits that are not named stay. */
+    /** A null limit is removed, and limits that are not named are kept. */
     static Object alter(Call call) {
         Fields fields = call.fields().only("user", "clientId", "ip", "limits");
         Map<QuotaType, Double> set = new HashMap<>();

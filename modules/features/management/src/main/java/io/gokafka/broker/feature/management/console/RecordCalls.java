@@ -100,7 +100,7 @@ final class RecordCalls {
                         .baseOffset());
     }
 
-    /** An encoded key or value begins with its schema's id. A header that names a schema would make readers take that id for data. */
+    /** An encoded key or value starts with its schema ID. A header that names a schema would make readers mistake that ID for data. */
     private static boolean isReplaced(Header header, Fields fields) {
         return switch (header.key()) {
             case FramedBytes.KEY_HEADER -> schemaId(fields, "key").isPresent();
@@ -114,7 +114,7 @@ final class RecordCalls {
                 .filter(_ -> fields.exact(name).isPresent());
     }
 
-    /** With a schema id, the text of the key or the value is JSON that the schema encodes. */
+    /** With a schema ID, the key or value is JSON that the schema encodes. */
     private static Optional<byte[]> encoded(Call call, String name) {
         Fields fields = call.fields();
         Optional<Integer> id = schemaId(fields, name);

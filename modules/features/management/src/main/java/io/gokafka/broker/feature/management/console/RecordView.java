@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A record in the API. A key or value of null is null there, too. {@code transaction} is absent outside of a transaction. */
+/** A record in the API. A null key or value stays null. {@code transaction} is absent outside a transaction. */
 record RecordView(
         int partition,
         long offset,
@@ -31,12 +31,12 @@ record RecordView(
     private static final int MAX_HEADERS = 100;
 
     /**
-     * Bytes as text if they are UTF-8, else as Base64.
+     * Bytes as text if they are UTF-8, and otherwise as Base64.
      *
-     * @param size of all of them
-     * @param cut whether only their beginning is here
-     * @param problem why the bytes are not decoded
-     * @param hits what the search has found: characters of the decoded or formatted form, or else of the text, or else bytes
+     * @param size their full size
+     * @param cut whether they are truncated
+     * @param problem why they could not be decoded
+     * @param hits the search matches, as characters of the decoded or formatted form, or else of the text, or else as bytes
      * @param fields the JSON values that meet a condition of the filter
      */
     record Bytes(
@@ -50,7 +50,7 @@ record RecordView(
             List<String> fields,
             Optional<Formatted> formatted) {}
 
-    /** The bytes in a format without a schema. A {@code literal} text stands in JSON without quotes. */
+    /** The bytes in a schemaless format. A {@code literal} text appears in JSON without quotes. */
     record Formatted(DataFormat format, String text, boolean cut, boolean literal) {
         static Formatted of(DataFormat.Formatted whole, int room) {
             String text = whole.text();
@@ -72,10 +72,10 @@ record RecordView(
             Optional<Integer> version,
             Optional<String> message) {}
 
-    /** A header; {@code hits} are in its name, and {@code cut} says whether only the beginning of the name is here. */
+    /** A header. {@code hits} refer to its name, and {@code cut} says whether the name is truncated. */
     record Named(String name, Optional<Bytes> value, List<TextSearch.Hit> hits, boolean cut) {}
 
-    /** The beginning of some bytes. */
+    /** A prefix of some bytes. */
     private record Shown(String text, boolean base64, int size, boolean cut, String searched) {
         static Shown of(byte[] all, int room) {
             boolean cut = all.length > room;
@@ -99,7 +99,7 @@ record RecordView(
         }
     }
 
-    /** Its value has at most {@code room} bytes, and its key and its headers about as many together. So has each decoded form. */
+    /** The value is limited to {@code room} bytes, as is each decoded form. The key and headers together get about as many. */
     static RecordView of(
             int partition,
             Record record,

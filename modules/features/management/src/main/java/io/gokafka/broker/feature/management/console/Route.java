@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One call of the API.
+ * One API endpoint.
  *
- * @param path its segments below {@code /api/v1}; {@code *} stands for a name
+ * @param path its segments below {@code /api/v1}, where {@code *} matches a name
  */
 record Route(String method, List<String> path, Kind kind, Action action) {
-    /** What {@link Admission} has to allow. */
+    /** What {@link Admission} must allow. */
     enum Kind {
         SHOWS,
         SHOWS_RECORDS,
         CHANGES
     }
 
-    /** Answers with what is to be written as JSON; throws {@link RequestException}. */
+    /** Returns the object to write as JSON, or throws {@link RequestException}. */
     interface Action {
         Object answer(Call call) throws InterruptedException;
     }
 
-    /** From a line such as {@code GET topics/*}. */
+    /** Parses a line such as {@code GET topics/*}. */
     static Route of(String line, Kind kind, Action action) {
         String[] words = line.split(" ");
         return new Route(words[0], List.of(("api/v1/" + words[1]).split("/")), kind, action);
@@ -34,7 +34,7 @@ record Route(String method, List<String> path, Kind kind, Action action) {
                         .allMatch(i -> path.get(i).equals("*") || path.get(i).equals(segments.get(i)));
     }
 
-    /** The name in a request's path, or empty text. */
+    /** The name in a request's path, or an empty string. */
     String nameIn(List<String> segments) {
         return path.contains("*") ? segments.get(path.indexOf("*")) : "";
     }

@@ -6,7 +6,7 @@ import static io.gokafka.broker.feature.management.console.Route.Kind.SHOWS_RECO
 
 import java.util.List;
 
-/** All calls of the API. It is public: the records that they answer with are added to, and never changed. */
+/** All API endpoints. The API is public, so response records may gain fields, but existing ones never change. */
 final class Routes {
     private Routes() {}
 

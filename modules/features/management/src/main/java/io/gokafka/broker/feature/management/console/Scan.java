@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One step of reading or searching a topic. It ends after about half a second with a cursor, and the client asks again. So a long search
- * shows progress, stops when its page is closed, and leaves nothing on the broker. Partitions are merged by time, each in its own order.
+ * One step of reading or searching a topic. It ends after about half a second with a cursor, from which the client continues. A long search
+ * therefore shows progress, stops when its page is closed, and leaves nothing on the broker. Partitions are merged by time, each in its own
+ * order.
  */
 final class Scan {
     /** How many steps a broker runs at a time. */
@@ -19,14 +20,14 @@ final class Scan {
     static final long STEP_NANOS = Duration.ofMillis(500).toNanos();
 
     /**
-     * What a step has found.
+     * The result of a step.
      *
-     * @param cursor where to go on
-     * @param scanned offsets that this step has passed
-     * @param left offsets from the cursor to the present end, or backward to the start
-     * @param began the cursor before this step; from there, the other direction has the records that this step has not passed
-     * @param behind offsets in the other direction from {@code began}
-     * @param undecoded keys and values that could not be decoded, and were searched or shown as bytes
+     * @param cursor where to continue
+     * @param scanned the number of offsets that this step covered
+     * @param left the offsets from the cursor to the current end, or to the start when going backward
+     * @param began the cursor before this step, from which the other direction has the records that this step did not cover
+     * @param behind the offsets in the other direction from {@code began}
+     * @param undecoded the keys and values that could not be decoded, and were searched or shown as bytes
      */
     record Result(
             List<RecordView> records,
@@ -78,7 +79,7 @@ final class Scan {
             }
             cursor.move(partition, scan.offset());
             kept = keep(merge(kept, scan.found()));
-            scan.found().clear(); // the records of all partitions together would be too many to hold
+            scan.found().clear(); // the records of all partitions together would not fit in memory
         }
         return new Result(
                 TransactionMarks.resolve(call, kept),
@@ -108,7 +109,7 @@ final class Scan {
                 .toList();
     }
 
-    /** Equal times are in the order of the partitions going forward, and in the reverse order going backward. */
+    /** Ties are broken by partition, in reverse when going backward. */
     private List<RecordView> merge(List<RecordView> one, List<RecordView> other) {
         List<RecordView> all = new ArrayList<>();
         for (int i = 0, k = 0; i < one.size() || k < other.size(); ) {
@@ -120,7 +121,7 @@ final class Scan {
         return all;
     }
 
-    /** What does not fit into the answer is found again by the next step. */
+    /** Records that do not fit in the response are found again by the next step. */
     private List<RecordView> keep(List<RecordView> all) {
         int count = Math.min(query.limit(), all.size());
         if (keepsNewest) {

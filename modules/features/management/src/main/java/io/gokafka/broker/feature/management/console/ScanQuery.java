@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a call that reads records asks for, except where to begin.
+ * The parameters of a call that reads records, except where to start.
  *
- * @param limit the most records of the answer
- * @param isBackward whether the records before the cursor are read, the newest first
- * @param isPartial whether a partition that cannot be read is named in the answer, instead of failing the call
- * @param shown the form in which a record is searched and shown; empty to leave the record out
+ * @param limit the maximum number of records in the response
+ * @param isBackward whether to read the records before the cursor, newest first
+ * @param isPartial whether an unreadable partition is listed in the response instead of failing the call
+ * @param shown maps a record to the form that is searched and shown, or to empty to skip it
  */
 record ScanQuery(
         RecordSearch search,
@@ -28,7 +28,7 @@ record ScanQuery(
         boolean isBackward,
         boolean isPartial,
         Function<Record, Optional<Record>> shown) {
-    /** These failures are not those of one partition. */
+    /** These errors concern the whole call, not one partition. */
     private static final Set<ErrorCode> OF_THE_CALL = EnumSet.of(
             ErrorCode.INVALID_REQUEST,
             ErrorCode.INVALID_REGULAR_EXPRESSION,
@@ -52,7 +52,7 @@ record ScanQuery(
                 Optional::of);
     }
 
-    /** The failure of one partition, for the answer. Throws the refusal when the whole call has to fail. */
+    /** One partition's failure, for the response. Rethrows it if the whole call must fail. */
     Failure tolerate(RequestException refusal) {
         if (!isPartial || OF_THE_CALL.contains(refusal.code())) {
             throw refusal;

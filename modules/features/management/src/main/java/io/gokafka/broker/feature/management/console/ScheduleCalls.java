@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The records that wait in a schedule topic. */
+/** The API calls for the pending records in a schedule topic. */
 final class ScheduleCalls {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 200;
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,18}):(\\d{1,9}):(\\d{1,18})");
 
-    /** {@code key} is absent for a key that is no text. */
+    /** {@code key} is absent if the key is not text. */
     private record Row(
             Optional<String> key, String keyBase64, long deliverAt, int partition, long offset, int valueBytes) {}
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parsed schemas that the console has used last. An id never changes its meaning. Safe for use by several threads. */
+/** The console's most recently used parsed schemas. An ID never changes its meaning. Thread-safe. */
 public final class SchemaCache {
     private static final int MAX_SCHEMAS = 256;
     private static final long MAX_CHARACTERS = 4 << 20;
@@ -28,9 +28,9 @@ public final class SchemaCache {
     }
 
     /**
-     * Parses a schema, which is CPU work. The caller has got the definition from the registry with the user's rights.
+     * Parses a schema, which is CPU work. The caller has fetched the definition with the user's permissions.
      *
-     * @throws SchemaException when the format is not installed, or refuses the schema
+     * @throws SchemaException if the format is not installed or rejects the schema
      */
     ParsedSchema parse(int id, SchemaDefinition definition, List<SchemaDependency> dependencies) {
         Entry entry = cached(id);

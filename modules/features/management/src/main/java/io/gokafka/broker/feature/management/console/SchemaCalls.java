@@ -41,8 +41,8 @@ final class SchemaCalls {
     /**
      * One version.
      *
-     * @param previous the number of the version before this one
-     * @param problem why {@code text} is not laid out
+     * @param previous the number of the preceding version
+     * @param problem why {@code text} could not be formatted
      */
     private record View(
             SchemaVersion version,
@@ -101,14 +101,14 @@ final class SchemaCalls {
                         topic(call, subject.name())));
     }
 
-    /** The newest first, with those that are softly deleted. */
+    /** Lists versions newest first, including soft-deleted ones. */
     static Object versions(Call call) {
         return call.page(
                 call.ask(new ListSchemaVersions(call.name(), true)).versions().reversed().stream(),
                 version -> Integer.toString(version.version()));
     }
 
-    /** Records may carry the id of a version that is softly deleted, so such a version is shown when its number is given. */
+    /** Records may carry the ID of a soft-deleted version, so one is shown if it is requested by number. */
     static Object describe(Call call) {
         Optional<Integer> number = call.fields().integer("version", 1, Integer.MAX_VALUE);
         DescribeSchemaVersion.Result found = call.ask(
@@ -143,7 +143,10 @@ final class SchemaCalls {
                         Use::topic));
     }
 
-    /** The list tells the level and the mode without the right to describe settings. A name comes first among those that begin with it. */
+    /**
+     * The listing reveals the compatibility level and mode without permission to describe settings. An exact match sorts first among the
+     * names with that prefix.
+     */
     private static ListSubjects.Subject subject(Call call) {
         return call.ask(new ListSubjects(call.name(), true, "")).subjects().stream()
                 .filter(each -> each.name().equals(call.name()))

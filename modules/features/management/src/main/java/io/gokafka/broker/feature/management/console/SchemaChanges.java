@@ -12,9 +12,9 @@ import io.gokafka.api.request.SchemaVersion;
 import java.util.List;
 import java.util.Locale;
 
-/** Checking and registering a schema. The registry checks again at the registration, so a version that came in between counts. */
+/** Checks and registers schemas. The registry checks again at registration, so a version added in between is taken into account. */
 final class SchemaChanges {
-    /** {@code newSubject} matters, because a misspelt subject accepts every schema. */
+    /** {@code newSubject} matters because a misspelled subject accepts any schema. */
     private record Verdict(boolean compatible, CompatibilityLevel level, boolean newSubject, List<String> conflicts) {}
 
     /** {@code created} is false when the subject had the schema already. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who the visitor is and what it can do here; logging in and out. */
+/** The API calls for logging in and out, and for the visitor's identity and capabilities. */
 record SessionCalls(Admission admission) {
     private record View(
             Optional<String> user,

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The settings of running brokers: those of the cluster, and those of one broker. */
+/** The API calls for dynamic broker settings, cluster-wide and per broker. */
 final class SettingCalls {
-    /** {@code changed} says whether the value was set at the place that is shown. */
+    /** {@code changed} says whether the value was set at the level that is shown. */
     record Setting(
             String name,
             Optional<String> value,

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All pages beside health and {@code /cluster}: the metrics, the console's files, and its API. Safe for use by several threads. */
+/** Serves everything except the health checks and {@code /cluster}: the metrics, the console's files and its API. Thread-safe. */
 public final class Site {
-    /** Nothing is loaded from elsewhere, no text is ever run, and no other site may frame the console. */
+    /** Nothing is loaded from other origins, no inline script runs, and no other site may frame the console. */
     private static final String POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -22,7 +22,6 @@ public final class Site {
     private final Admission admission;
     private @Nullable Api api;
 
-    /** Makes it. */
     public Site(Settings settings, Backend backend, MetricsPage metrics) {
         this.backend = backend;
         this.metrics = Optional.of(metrics).filter(page -> page.meters().isOn());
@@ -58,7 +57,7 @@ public final class Site {
         return new HttpAnswer(HttpAnswer.OK, file.type(), file.content(), Map.of("Content-Security-Policy", POLICY));
     }
 
-    /** Made at the first visit, so that a start does not pay for it. */
+    /** Created on the first visit, so that it does not slow down startup. */
     private synchronized Api api() {
         if (api == null) {
             api = new Api(backend, admission);

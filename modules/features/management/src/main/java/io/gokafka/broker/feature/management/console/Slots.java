@@ -16,16 +16,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bounded number of calls, which users divide by the rule of {@link FairShare}. A free slot goes to the waiting user who holds the fewest slots, and
- * equal users take turns. Clients without a login are not told apart, so they may take all slots.
+ * Limits concurrent calls, and divides them among users by the rule of {@link FairShare}. A free slot goes to the waiting user who holds
+ * the fewest, and tied users take turns. Anonymous clients cannot be told apart, so they may take all slots.
  *
- * <p>Threading: safe for use by several threads. The port's connections bound the number of waiting calls.
+ * <p>Threading: thread-safe. The port's connection limit bounds the number of waiting calls.
  */
 final class Slots {
     private final int limit;
     private final Map<String, Integer> held = new HashMap<>();
 
-    /** The user who was served longest ago is first. */
+    /** The least recently served user is first. */
     private final SequencedMap<String, Deque<CountDownLatch>> waiting = new LinkedHashMap<>();
 
     private int used;
@@ -34,7 +34,7 @@ final class Slots {
         this.limit = limit;
     }
 
-    /** False when there was no slot in time. After true, {@link #release} must follow. */
+    /** Returns false on timeout. After true, the caller must {@link #release} the slot. */
     boolean acquire(String user, Duration timeout) throws InterruptedException {
         CountDownLatch granted = enqueue(user);
         boolean isAcquired = false;

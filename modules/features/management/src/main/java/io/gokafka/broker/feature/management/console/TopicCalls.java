@@ -41,9 +41,9 @@ final class TopicCalls {
             Set.of("cleanup.policy", "max.message.bytes", "min.insync.replicas", "retention.bytes", "retention.ms");
 
     /**
-     * {@code bytes} are those on the disk of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ.
-     * {@code partial} says that the sums lack a partition, and {@code partialGroups} that groups may be missing.
-     * {@code replicas} are the fewest that a partition has; a small cluster has fewer than the default {@code replicationFactor}.
+     * {@code bytes} is the size of one replica on disk, and {@code lag} that of the slowest group. {@code lowestFactor} is 0 unless
+     * partitions differ. {@code partial} means that the sums are missing a partition, and {@code partialGroups} that groups may be missing.
+     * {@code replicas} is the lowest count of any partition, which in a small cluster is below the default {@code replicationFactor}.
      */
     private record Row(
             String name,
@@ -201,7 +201,7 @@ final class TopicCalls {
         return Call.DONE;
     }
 
-    /** The partitions are tried first, so that a mistake in either changes nothing. */
+    /** The partition change is validated first, so that a mistake in either part changes nothing. */
     static Object alter(Call call) {
         Fields fields = call.fields().only("partitions", "settings");
         Optional<Integer> total = fields.integer("partitions", 1, Integer.MAX_VALUE);

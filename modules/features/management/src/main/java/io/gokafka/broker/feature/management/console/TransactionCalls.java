@@ -29,7 +29,7 @@ final class TransactionCalls {
             boolean old,
             BrokerId coordinator) {}
 
-    /** A page, and the brokers whose producers are missing in it. For {@code omitted}, see {@link Page.Partial}. */
+    /** A page, and the brokers whose producers are missing from it. For {@code omitted}, see {@link Page.Partial}. */
     private record Listing(int total, int offset, List<Row> items, List<BrokerId> unanswered, int omitted) {}
 
     private record View(
@@ -41,12 +41,12 @@ final class TransactionCalls {
             long timeoutMillis,
             Page<Place> partitions) {}
 
-    /** Readers of committed records wait at {@code firstOffset}, which is absent when the partition has not told it. */
+    /** Committed reads are blocked at {@code firstOffset}, which is absent if the partition did not report it. */
     private record Place(String topic, int partition, Optional<Long> firstOffset) {}
 
     private TransactionCalls() {}
 
-    /** Open transactions come first, the oldest at the top. */
+    /** Open transactions come first, oldest at the top. */
     static Object list(Call call) throws InterruptedException {
         TransactionCollector.Result all =
                 call.backend().concerns().transactions().now();
@@ -91,7 +91,7 @@ final class TransactionCalls {
                                 firstOffset(call, where, found.producer().id())))));
     }
 
-    /** A new instance of the producer fences the old one, and the coordinator aborts what is open. */
+    /** A new instance of the producer fences the old one, and the coordinator aborts its open transaction. */
     static Object abort(Call call) {
         DescribeTransaction.Result found = transaction(call);
         if (found.state() != TransactionState.ONGOING) {
@@ -109,7 +109,7 @@ final class TransactionCalls {
         return Call.DONE;
     }
 
-    /** To look for a coordinator would create the topic of transactions, and a visitor who only looks must change nothing. */
+    /** Looking up a coordinator would create the transaction topic, and a read must not change anything. */
     private static DescribeTransaction.Result transaction(Call call) {
         call.needs(Right.transaction(Operation.DESCRIBE, call.name()));
         if (call.backend().image().get().topic(TopicNames.TRANSACTION_STATE).isEmpty()) {

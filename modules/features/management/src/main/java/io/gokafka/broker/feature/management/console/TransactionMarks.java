@@ -17,19 +17,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds out what has become of the transactions of an answer's records. Only a fetch of committed records names the aborted transactions, so the
- * batches of those records are fetched once more. Blocks.
+ * Determines the outcome of the transactions that a response's records belong to. Only a committed fetch lists aborted transactions, so
+ * their batches are fetched again. Blocks.
  */
 final class TransactionMarks {
     private static final int FETCH_BYTES = 32 << 10;
 
-    /** What readers of committed records do with a record of a transaction. */
+    /** How a committed read treats a transactional record. */
     enum Mark {
         COMMITTED,
         ABORTED,
         /** The record's transaction, or an earlier transaction of the partition, is open. */
         PENDING,
-        /** The partition's leader has not told. */
+        /** The partition's leader did not respond. */
         UNKNOWN;
 
         static Mark readWith(Isolation isolation) {
@@ -42,7 +42,7 @@ final class TransactionMarks {
 
     private TransactionMarks() {}
 
-    /** The same records of the call's topic, with the true mark in the place of {@link Mark#UNKNOWN}. */
+    /** The same records, with {@link Mark#UNKNOWN} replaced by their actual marks. */
     static List<RecordView> resolve(Call call, List<RecordView> records) {
         Map<Integer, TransactionMarks> partitions = new HashMap<>();
         records.stream()
@@ -60,7 +60,7 @@ final class TransactionMarks {
                 .toList();
     }
 
-    /** Ends at the first fetch that marks nothing. */
+    /** Stops at the first fetch that marks nothing. */
     private void read(Call call, int partition) {
         for (int before = -1; !wanted.isEmpty() && marks.size() > before; ) {
             before = marks.size();

@@ -7,10 +7,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the calls of one kind. A call that has to wait for its user's quota moves to the slots of throttled calls, and ends there. So only throttled users
- * wait for quotas, and the memory of their calls stays bounded.
+ * Limits the concurrent calls of one kind. A call that must wait for its user's quota moves to a separate pool of slots, and finishes
+ * there. So only throttled users wait for quotas, and the memory of their calls stays bounded.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class Turns {
     private final Slots running;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Who uses what: the users, and the prefixes of topics that have limits. */
+/** The API calls for usage by user, and by topic prefix with limits. */
 final class UsageCalls {
     private record User(
             String name,

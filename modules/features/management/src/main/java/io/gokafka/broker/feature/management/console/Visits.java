@@ -25,17 +25,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The logins of browsers. A browser trades its password for a random token, so that it need not keep the password.
- * A token lasts twelve hours, and no longer than the session behind it. The token names the broker that keeps the session.
- * Other brokers ask that broker at each request, so a load balancer needs no affinity, and a logout holds everywhere at once.
+ * Browser sessions. A browser exchanges its password for a random token, so that it need not keep the password. A token lasts twelve hours,
+ * and no longer than the login behind it. It names the broker that holds the session, which other brokers consult on every request. A load
+ * balancer therefore needs no affinity, and a logout takes effect everywhere at once.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class Visits {
     private static final String SCHEME = "Console ";
     private static final Duration LIFETIME = Duration.ofHours(12);
 
-    /** Beyond this many tokens, the user with the most loses its oldest. So no user can end the logins of others. */
+    /** Beyond this many tokens, the user with the most loses their oldest, so no user can log others out. */
     static final int MAX_VISITS = 10_000;
 
     /** Reaches the other brokers. */
@@ -57,7 +57,7 @@ public final class Visits {
     private final Map<String, Visit> byDigest = new HashMap<>();
     private final Map<String, SequencedSet<String>> byUser = new HashMap<>();
 
-    /** Has no logins yet. */
+    /** Starts with no sessions. */
     public Visits(BrokerId self, Supplier<List<BrokerInfo>> brokers, Peers peers, InstantSource clock) {
         this.self = self;
         this.brokers = brokers;
@@ -65,7 +65,7 @@ public final class Visits {
         this.clock = clock;
     }
 
-    /** The value of the {@code Authorization} header for later requests. A token cannot be traded for one that lasts longer. */
+    /** Returns the {@code Authorization} header value for later requests. A token cannot be exchanged for a longer-lived one. */
     synchronized String begin(HttpRequest request, Session session) {
         if (hasToken(request)) {
             return request.header("authorization");
@@ -82,7 +82,7 @@ public final class Visits {
         return header;
     }
 
-    /** Empty when the request has no token; throws {@link RequestException} when it has one that does not count. */
+    /** Empty if the request has no token. Throws {@link RequestException} if its token is invalid. */
     Optional<Session> find(HttpRequest request) throws InterruptedException {
         return hasToken(request) ? Optional.of(sessionOf(request, false)) : Optional.empty();
     }
@@ -93,7 +93,7 @@ public final class Visits {
         }
     }
 
-    /** Answers another broker. An ended session is no error, which that broker would take for the end of its own login. */
+    /** Responds to another broker. An expired session is not an error, which that broker would mistake for the end of its own login. */
     public CheckConsoleSession.Result answer(CheckConsoleSession request) {
         return own(request)
                 .map(session -> new CheckConsoleSession.Result(
@@ -145,7 +145,7 @@ public final class Visits {
                 && request.peer().tls().isPresent();
     }
 
-    /** With {@code security=allowed}, brokers may talk without TLS. A digest on that wire opens no session. */
+    /** With {@code security=allowed}, brokers may talk without TLS, and an intercepted digest must not open a session. */
     private static String digest(String header) {
         return HexFormat.of().formatHex(ScramMechanism.SHA_256.hash(header.getBytes(StandardCharsets.UTF_8)));
     }

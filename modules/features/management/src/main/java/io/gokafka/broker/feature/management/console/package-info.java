@@ -1,6 +1,6 @@
 /**
- * The JSON API of the web console, and who is let in. {@code Routes} lists it. Everything that it reads or changes for a user passes the
- * same rules as the requests of any client. See {@code docs/guides/console.md}.
+ * The web console's JSON API and its access control. {@code Routes} lists the endpoints. Everything that it reads or changes for a user
+ * passes the same ACLs as any client's requests. See {@code docs/guides/console.md}.
  */
 @NullMarked
 package io.gokafka.broker.feature.management.console;

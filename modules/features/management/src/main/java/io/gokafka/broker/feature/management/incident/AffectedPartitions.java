@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The partitions that are in one bad state: their number, a few names, and the brokers whose replicas are missing. For one thread. */
+/** The partitions that are in one bad state: their number, a few names, and the brokers whose replicas are missing. Single-threaded. */
 final class AffectedPartitions {
     private static final int EXAMPLES = 3;
 
@@ -40,7 +40,7 @@ final class AffectedPartitions {
         return missing.brokers();
     }
 
-    /** Such as {@code orders-0, orders-1, orders-2 and others; out-of-sync replicas on node3 (40)}. The users' topics come first. */
+    /** For example, {@code orders-0, orders-1, orders-2 and others; out-of-sync replicas on node3 (40)}. User topics come first. */
     @Override
     public String toString() {
         return Stream.concat(examples.stream(), internalExamples.stream())

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Logs the brokers that join, leave, shut down, become unreachable and return. All times are of {@link System#nanoTime}. For one thread. */
+/**
+ * Logs the brokers that join, leave, shut down, become unreachable and return. Times come from {@link System#nanoTime}. Single-threaded.
+ */
 final class BrokerChanges {
     /** Brokers that start together, and a broker that joins, need a moment to connect. */
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A count for each broker, which is printed with the highest counts first. For one thread. */
+/** A count for each broker, which is printed with the highest counts first. Single-threaded. */
 final class BrokerCounts {
     private static final int MAX_LISTED = 5;
 
@@ -29,7 +29,7 @@ final class BrokerCounts {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Such as {@code node1 (12), node2 (3)}. */
+    /** For example, {@code node1 (12), node2 (3)}. */
     @Override
     public String toString() {
         String named = counts.entrySet().stream()

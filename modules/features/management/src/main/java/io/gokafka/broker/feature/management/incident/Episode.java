@@ -3,20 +3,20 @@ package io.gokafka.broker.feature.management.incident;
 import java.time.Duration;
 
 /**
- * Decides when a bad state gets a line in the log: when the state has lasted, when its size has changed much, and when it is over. A state that
- * comes and goes within seconds is one episode. All times are of {@link System#nanoTime}. For one thread.
+ * Decides when to log a bad state: once it has persisted, when its size changes significantly, and when it ends. A state that flaps within
+ * seconds is one episode. Times come from {@link System#nanoTime}. Single-threaded.
  */
 final class Episode {
-    /** Longer than an election, so that an ordinary failover is no episode. */
+    /** Longer than an election, so that an ordinary failover is not an episode. */
     static final Duration LASTING = Duration.ofSeconds(3);
 
     private static final Duration AFTER_GROWTH = Duration.ofSeconds(5);
     private static final Duration AFTER_CHANGE = Duration.ofMinutes(1);
 
-    /** What is to be logged. */
+    /** What to log. */
     enum News {
         NONE,
-        /** The state has begun, or has another size. */
+        /** The state has begun, or its size has changed. */
         STATE,
         END
     }
@@ -26,7 +26,7 @@ final class Episode {
     private long ended;
     private int peak;
 
-    /** 0 until the episode has had a line. */
+    /** 0 until the episode has been logged. */
     private int loggedSize;
 
     private long loggedAt;

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
- * Turns observations of the cluster into lines of the log. The number of lines does not depend on the number of partitions. Reads no clock, and
- * does no IO besides the given log.
+ * Turns observations of the cluster into log lines, whose number does not depend on the number of partitions. Reads no clock, and does no
+ * I/O except logging.
  *
- * <p>Threading: one thread observes; {@link #brokersLost} is for any thread.
+ * <p>Threading: one thread observes; any thread may call {@link #brokersLost}.
  */
 final class IncidentLog {
     private final BiConsumer<Level, String> log;
@@ -30,7 +30,10 @@ final class IncidentLog {
         this.brokers = new BrokerChanges(log);
     }
 
-    /** @param now of {@link System#nanoTime}. Observe every second or so, also when nothing has changed: some lines wait for their time. */
+    /**
+     * Call about once a second, even if nothing has changed, because some lines are delayed. {@code now} comes from {@link
+     * System#nanoTime}.
+     */
     void observe(Observation cluster, long now) {
         brokersLost.addAndGet(brokers.observe(cluster, now));
         metadata(cluster, now);

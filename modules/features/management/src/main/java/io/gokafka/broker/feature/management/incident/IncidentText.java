@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Numbers, times and names as the log's lines have them. */
+/** Formats numbers, durations and names for log lines. */
 final class IncidentText {
     private static final int MAX_SECONDS = 120;
     private static final int MAX_MINUTES = 120;

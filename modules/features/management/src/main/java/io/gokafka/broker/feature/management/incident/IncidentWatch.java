@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the cluster for the {@link IncidentLog}, from what this broker knows already. It asks no other broker and wakes no partition.
- * Partitions are counted only after a change, so a cluster at rest costs nearly nothing.
+ * Observes the cluster for the {@link IncidentLog}, using only what this broker already knows. It queries no other broker and wakes no
+ * partition. Partitions are only counted after a change, so an idle cluster costs almost nothing.
  *
- * <p>Threading: one worker observes; the rest is safe for use by several threads.
+ * <p>Threading: one worker observes; everything else is thread-safe.
  */
 public final class IncidentWatch {
     private static final System.Logger LOG = System.getLogger(IncidentWatch.class.getName());
@@ -26,7 +26,7 @@ public final class IncidentWatch {
     /** A replica of this broker can learn of a leader without any change in {@link Inputs}. */
     private static final Duration RECOUNT = Duration.ofSeconds(30);
 
-    /** The time between two counts, for each partition: 1 s for 10,000. */
+    /** The interval between counts, per partition, which makes 1 s for 10,000. */
     private static final Duration PAUSE_PER_PARTITION = Duration.ofNanos(100_000);
 
     /** What a count depends on. */
@@ -47,19 +47,19 @@ public final class IncidentWatch {
         kernel.directory().onReachableChange(worker::wake);
     }
 
-    /** The worker that observes. The caller begins and closes the worker. */
+    /** The observing worker, which the caller starts and closes. */
     public Worker job() {
         return worker;
     }
 
-    /** How often another broker has become unreachable since this broker's start. */
+    /** How often another broker has become unreachable since this one started. */
     public long brokersLost() {
         return log.brokersLost();
     }
 
     private void observe() {
         if (!kernel.router().isOpen()) {
-            return; // a starting broker logs what it waits for, and its metadata may be old
+            return; // a starting broker logs what it is waiting for, and its metadata may be stale
         }
         long now = System.nanoTime();
         if (last == null) {

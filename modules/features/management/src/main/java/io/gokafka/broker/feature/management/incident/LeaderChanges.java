@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Adds up changes of partitions' leaders. A line is due when the changes have paused, or after a minute. While changes go on, the lines get
- * further apart, up to a minute. All times are of {@link System#nanoTime}. For one thread.
+ * Aggregates partition leader changes. A line is due when the changes pause, or after a minute. While they continue, lines are spaced
+ * further apart, up to a minute. Times come from {@link System#nanoTime}. Single-threaded.
  */
 final class LeaderChanges {
     private static final long SETTLED = Duration.ofSeconds(2).toNanos();
@@ -18,10 +18,10 @@ final class LeaderChanges {
     private long lastChange;
     private long loggedAt;
 
-    /** The least time from the last line to the next; 0 before the first line. */
+    /** The minimum time until the next line; 0 before the first. */
     private long gap;
 
-    /** Takes the changes of one count; returns a line if one is due. */
+    /** Adds the changes from one count, and returns a line if one is due. */
     Optional<String> observe(PartitionCensus.Result partitions, long now) {
         if (partitions.newLeaders().total() > 0) {
             firstChange = newLeaders.total() == 0 ? now : firstChange;

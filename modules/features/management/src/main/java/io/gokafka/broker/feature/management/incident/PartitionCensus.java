@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the partitions that are offline, under-replicated, or led by another broker than at the last count. For one thread. */
+/** Counts the partitions that are offline, under-replicated, or have changed leaders since the last count. Single-threaded. */
 final class PartitionCensus {
-    /** Whether the metadata has ever noted a leader of a partition. */
+    /** Whether the metadata has ever recorded a leader for a partition. */
     @FunctionalInterface
     interface EverLed {
         boolean test(UUID topic, int partition);
@@ -19,8 +19,8 @@ final class PartitionCensus {
     /**
      * One count.
      *
-     * @param formerLeaders for each broker, how many of its partitions have another leader now
-     * @param newLeaders for each broker, how many of those partitions it leads now
+     * @param formerLeaders for each broker, how many partitions it no longer leads
+     * @param newLeaders for each broker, how many of those partitions it has taken over
      */
     record Result(
             int total,
@@ -37,7 +37,7 @@ final class PartitionCensus {
     /** By topic and partition. A partition without a leader keeps its last one. */
     private Map<UUID, @Nullable BrokerId[]> lastLeaders = Map.of();
 
-    /** A new partition that waits for its first leader is not offline: the creation of a large topic takes many seconds. */
+    /** A new partition that is waiting for its first leader is not offline, since creating a large topic takes many seconds. */
     Result count(Iterable<Metadata.Topic> topics, EverLed everLed) {
         AffectedPartitions offline = new AffectedPartitions();
         AffectedPartitions underReplicated = new AffectedPartitions();

@@ -9,19 +9,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Notices that this broker did not run: a timer fires much too late. The timer has a virtual thread, as Raft has, so the watch also notices
- * when all carrier threads were held.
+ * Detects pauses of this broker, from a timer that fires far too late. Like Raft, the timer runs on a virtual thread, so it also notices
+ * when all carrier threads were blocked.
  *
- * <p>Threading: one worker measures; the rest is safe for use by several threads.
+ * <p>Threading: one worker measures; everything else is thread-safe.
  */
 public final class PauseWatch {
     private static final System.Logger LOG = System.getLogger(PauseWatch.class.getName());
     static final Duration TICK = Duration.ofMillis(500);
 
-    /** Half of the time after which other brokers take a silent broker for dead, by default. */
+    /** Half the default time after which other brokers consider a silent broker dead. */
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
 
-    /** Below this use of the heap after a collection, a larger heap would not shorten the collection. */
+    /** If less of the heap is in use after a collection, a larger heap would not shorten it. */
     private static final int FULL_PERCENT = 70;
 
     private final LongSupplier nanos;
@@ -48,12 +48,12 @@ public final class PauseWatch {
         this.collectionMillis = collectionMillis;
     }
 
-    /** The worker that measures. The caller begins and closes the worker. */
+    /** The measuring worker, which the caller starts and closes. */
     public Worker job() {
         return worker;
     }
 
-    /** The sum of all pauses of a second or more. Each pause is measured up to half a second too short. */
+    /** The sum of all pauses of a second or more. Each is underestimated by up to half a second. */
     public Duration paused() {
         return Duration.ofNanos(pausedNanos.get());
     }
@@ -71,7 +71,7 @@ public final class PauseWatch {
         collectedBefore = collected;
     }
 
-    /** The time of a collection is elapsed time, so the collection of a nearly empty heap is long without CPU time too. */
+    /** Collection time is elapsed time, so even a nearly empty heap takes long to collect when the process gets no CPU. */
     private String line(Duration pause, Duration collections) {
         String frozen = "This broker was frozen for " + IncidentText.time(pause);
         if (collections.multipliedBy(2).compareTo(pause) < 0) {

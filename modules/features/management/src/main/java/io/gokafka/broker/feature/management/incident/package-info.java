@@ -1,6 +1,6 @@
 /**
- * Tells incidents in the broker's log, in a few lines whatever the number of partitions. {@code IncidentWatch} observes the cluster, and
- * {@code IncidentLog} decides which changes get a line. {@code PauseWatch} notices that this process did not run.
+ * Reports incidents in the broker's log, in a few lines regardless of the number of partitions. {@code IncidentWatch} observes the cluster,
+ * {@code IncidentLog} decides which changes to log, and {@code PauseWatch} detects process pauses.
  */
 @NullMarked
 package io.gokafka.broker.feature.management.incident;

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** Groups and partitions under the names and labels of kafka_exporter, so that alerts and dashboards for it fit. */
+/** Group and partition metrics with kafka_exporter's names and labels, so that its alerts and dashboards work. */
 record ExporterMetrics(Exposition out) {
     private static final String GROUP = "consumergroup";
     private static final String TOPIC = "topic";
@@ -74,7 +74,7 @@ record ExporterMetrics(Exposition out) {
         return slices;
     }
 
-    /** A partition whose replicas are all silent has no offsets and no size, because 0 would be wrong. */
+    /** A partition with no responding replica gets no offsets or size, because 0 would be wrong. */
     void partitions(
             List<PartitionStats> partitions,
             List<DescribeStatus.Broker> brokers,

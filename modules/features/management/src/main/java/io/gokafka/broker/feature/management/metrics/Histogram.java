@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** Counts durations in fixed buckets, from a quarter of a millisecond to ten seconds. Safe for use by several threads, without a lock. */
+/** Counts durations in fixed buckets, from a quarter of a millisecond to ten seconds. Thread-safe and lock-free. */
 final class Histogram {
     private static final double[] SECONDS = {
         0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10
@@ -31,7 +31,7 @@ final class Histogram {
         return sum.sum() == 0;
     }
 
-    /** Writes its samples into the family that was begun last. */
+    /** Writes the samples into the current metric family. */
     void writeTo(Exposition out, String... labels) {
         String[] withBound = Arrays.copyOf(labels, labels.length + 2);
         withBound[labels.length] = "le";

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The levels of the process's loggers. {@code root} stands for all of gokafka's. Those of gRPC and Netty cannot be changed: they would log
- * headers, and so passwords. Safe for use by several threads.
+ * The levels of the process's loggers. {@code root} means all of gokafka's. Those of gRPC and Netty cannot be changed, because they would
+ * log headers with passwords. Thread-safe.
  */
 public final class LogLevels {
     private static final String ROOT = "root";
@@ -40,20 +40,20 @@ public final class LogLevels {
             LogLevel.TRACE,
             Level.FINEST));
 
-    /** The logger is held, as the JDK forgets the level of one that nobody holds. */
+    /** Holds the logger, because the JDK forgets the level of an unreferenced one. */
     private record Changed(Logger logger, @Nullable Level before) {}
 
     private final Logger root = Logger.getLogger(OURS);
     private final Map<String, Changed> changed = new HashMap<>();
 
-    /** Sets the level of the configuration, if it has one. */
+    /** Applies the configured level, if any. */
     public LogLevels(Settings settings) {
         if (settings.isSet(MonitoringKeys.LOG_LEVEL)) {
             root.setLevel(LEVELS.get(settings.get(MonitoringKeys.LOG_LEVEL)));
         }
     }
 
-    /** Answers the request. */
+    /** Handles the request. */
     public synchronized AlterLogLevels.Result alter(AlterLogLevels request) {
         Map<String, Optional<Level>> wanted = new HashMap<>();
         request.levels().forEach((name, level) -> wanted.put(loggerOf(name), levelOf(level)));

@@ -4,7 +4,7 @@ import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.broker.http.Exposition;
 import java.util.List;
 
-/** The budgets of the heap. */
+/** Metrics for the heap budgets. */
 final class MemoryMetrics {
     private MemoryMetrics() {}
 

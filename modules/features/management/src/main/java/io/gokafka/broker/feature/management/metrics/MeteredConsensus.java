@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** A consensus whose logs time their syncs, whichever storage they are of. */
+/** Wraps a consensus plugin to time the fsyncs of its logs, with any storage. */
 record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consensus {
     @Override
     public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {

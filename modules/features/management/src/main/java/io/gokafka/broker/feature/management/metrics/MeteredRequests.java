@@ -8,7 +8,7 @@ import io.gokafka.api.request.Response;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A broker whose requests are counted. The caller gets the broker's own future, so cancelling works as before. */
+/** Counts a broker's requests. The caller gets the broker's own future, so cancellation still works. */
 record MeteredRequests(Requests broker, Meters meters) implements Requests {
     @Override
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {

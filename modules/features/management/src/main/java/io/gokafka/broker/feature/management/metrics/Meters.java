@@ -29,10 +29,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker counts while it works. It wraps the parts that it watches, so they know nothing of it, and with {@code metrics=false}
- * nothing is left in their way.
+ * A broker's counters. They wrap the components that they measure, which therefore know nothing about them, and with {@code metrics=false}
+ * nothing is wrapped.
  *
- * <p>Threading: safe for use by several threads. Counting takes no lock.
+ * <p>Threading: thread-safe and lock-free.
  */
 public final class Meters {
     private record OfRequests(Histogram durations, Map<ErrorCode, LongAdder> errors) {}
@@ -46,7 +46,7 @@ public final class Meters {
     private final Map<String, LongAdder> connections = new ConcurrentSkipListMap<>();
     private final Histogram syncs = new Histogram();
 
-    /** Makes them; traffic is counted for topics that exist. */
+    /** Traffic is only counted for topics that exist. */
     public Meters(boolean isOn, TopicDirectory known) {
         this.isOn = isOn;
         this.known = known;
@@ -65,7 +65,7 @@ public final class Meters {
         return isOn ? new MeteredRequests(broker, this) : broker;
     }
 
-    /** Times the syncs that consensus makes. */
+    /** Times the fsyncs of a consensus plugin. */
     public Consensus watch(Consensus consensus) {
         return isOn ? new MeteredConsensus(consensus, syncs) : consensus;
     }
@@ -124,7 +124,7 @@ public final class Meters {
                         name, _ -> new OfTopic(idOf(name), new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
-    /** The traffic since the start, by topic. Forgets topics that were deleted. */
+    /** The traffic since startup, by topic. Forgets deleted topics. */
     public Map<String, DescribeUsage.Traffic> traffic() {
         topics.entrySet()
                 .removeIf(each ->

@@ -31,10 +31,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * {@code /metrics}. It asks nobody: what needs other brokers comes from the last {@link ClusterStats}. A group is told by its coordinator, and a
- * partition by {@linkplain PartitionReporters one broker}, so that sums over all brokers count each once.
+ * The {@code /metrics} page. It sends no requests, and takes cluster-wide values from the last {@link ClusterStats}. A group is reported by
+ * its coordinator and a partition by {@linkplain PartitionReporters one broker}, so that sums over all brokers count each once.
  *
- * @param elections how many this broker has won
+ * @param elections how many elections this broker has won
  */
 public record MetricsPage(
         BrokerId self,

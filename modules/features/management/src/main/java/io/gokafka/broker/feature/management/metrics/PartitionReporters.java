@@ -6,7 +6,7 @@ import io.gokafka.api.request.Metadata;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the one broker whose page has a partition, so that sums over all brokers count each partition once. */
+/** Chooses the one broker that reports each partition, so that sums over all brokers count it once. */
 final class PartitionReporters {
     private final List<BrokerId> answering;
 
@@ -18,7 +18,7 @@ final class PartitionReporters {
                 .toList();
     }
 
-    /** The leader reports. For an offline partition, the first replica that answers reports, or else the first broker that answers. */
+    /** The leader reports a partition. For an offline one, it is the first responding replica, or else the first responding broker. */
     boolean reports(BrokerId broker, Metadata.Partition partition) {
         return partition
                 .leader()

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The process and its JVM, under the names of Prometheus' own clients. */
+/** Process and JVM metrics, with the names that Prometheus's own clients use. */
 final class ProcessMetrics {
     private ProcessMetrics() {}
 

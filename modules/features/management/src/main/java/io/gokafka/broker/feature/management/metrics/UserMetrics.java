@@ -6,7 +6,7 @@ import io.gokafka.broker.http.Exposition;
 import io.gokafka.broker.security.quota.UserMeters;
 import java.util.List;
 
-/** What each user takes of this broker. {@link UserMeters} bounds the number of series. */
+/** Each user's usage of this broker. {@link UserMeters} bounds the number of series. */
 public record UserMetrics(UserMeters meters) implements FeatureMetrics {
     private static final String USER = "user";
 

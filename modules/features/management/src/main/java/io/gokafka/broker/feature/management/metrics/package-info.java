@@ -1,4 +1,4 @@
-/** Counts what a broker does, writes it for Prometheus, and sets how much is logged. See {@code docs/operations/monitoring.md}. */
+/** Prometheus metrics and log levels. See {@code docs/operations/monitoring.md}. */
 @NullMarked
 package io.gokafka.broker.feature.management.metrics;
 

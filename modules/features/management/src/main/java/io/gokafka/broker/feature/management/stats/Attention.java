@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says in words what is wrong with a cluster and what to do, worst first. Pure; for one use. */
+/** Describes what is wrong with a cluster and what to do about it, worst first. Pure; single use. */
 final class Attention {
     private static final int EXAMPLES = 3;
 
@@ -134,7 +134,7 @@ final class Attention {
                 "Even out the topic with 'gokafka topics alter NAME --replication-factor N'.");
     }
 
-    /** A partition that is being moved is left out: a move of a single replica has two for a while. */
+    /** Skips partitions that are being reassigned, because moving a single replica briefly makes two. */
     private void twoReplicas() {
         Set<String> moving = readings.moves().stream()
                 .map(move -> move.topic() + "-" + move.partition())

@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What needs attention among the clients: groups whose lag grows, and old transactions. The sentences are made for each user, without the
- * names that an ACL denies to that user. Safe for use by several threads.
+ * Client problems that need attention: groups with growing lag, and old transactions. The sentences are built per user, without the names
+ * that an ACL denies them. Thread-safe.
  */
 public record ClientConcerns(History history, TransactionCollector transactions, InstantSource clock) {
     private static final int EXAMPLES = 3;
 
-    /** A sentence, and the first few groups or transactional ids that it names. */
+    /** A sentence, and the first few groups or transactional IDs that it names. */
     public record Concern(String text, List<String> groups, List<String> transactions) {}
 
-    /** May wait for a second for the lists of transactions. */
+    /** May wait up to a second for the transaction lists. */
     public List<Concern> of(ClusterStats clusterStats, Denials denials) throws InterruptedException {
         return of(
                 history.growing().stream()
@@ -63,7 +63,7 @@ public record ClientConcerns(History history, TransactionCollector transactions,
         return found;
     }
 
-    /** A status with the sentences of some concerns at the end of what needs attention. */
+    /** The status with these concerns appended to its attention items. */
     public static DescribeStatus.Result added(DescribeStatus.Result status, List<Concern> concerns) {
         return new DescribeStatus.Result(
                 status.clusterId(),

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 /**
  * The cluster as one broker saw it a few seconds ago. Immutable.
  *
- * @param time when, in milliseconds since 1970; 0 before the first poll
- * @param topics by name, sorted
- * @param groups by name, sorted
- * @param queues the share groups. {@link Denials#status} sums them up for a client, so {@code status} lacks them
- * @param omittedGroups the consumer groups that {@code groups} lacks
+ * @param time when, in epoch milliseconds; 0 before the first poll
+ * @param topics sorted by name
+ * @param groups sorted by name
+ * @param queues the share groups. {@link Denials#status} summarizes them per client, so they are not in {@code status}
+ * @param omittedGroups the consumer groups that are missing from {@code groups}
  */
 public record ClusterStats(
         long time,
@@ -129,12 +129,12 @@ public record ClusterStats(
         return topics.values().stream().flatMap(topic -> topic.partitions().stream());
     }
 
-    /** A partition, if it was there then. */
+    /** A partition, if it existed at the time. */
     public Optional<PartitionStats> partition(String topic, int number) {
         return Optional.ofNullable(topics.get(topic)).flatMap(found -> found.partition(number));
     }
 
-    /** The consumer groups and share groups that have offsets of a topic. */
+    /** The consumer groups and share groups that have offsets for a topic. */
     public Stream<String> readersOf(String topic) {
         return Stream.concat(
                 groups().values().stream()

@@ -20,10 +20,10 @@ public record Denials(Rights rights, RequestContext client) {
     /** A word that has the form of {@link PartitionStats#name}. */
     private static final Pattern PARTITION = Pattern.compile("(?<![\\w.-])([\\w.-]+)-\\d+");
 
-    /** The topic in an advised command. */
+    /** The topic in a suggested command. */
     private static final Pattern ALTERED_TOPIC = Pattern.compile("(?<=gokafka topics alter )([\\w.-]+)");
 
-    /** Whether a rule denies describing a topic. */
+    /** Whether an ACL denies describing a topic. */
     public boolean hidesTopic(String topic) {
         return rights.isDenied(client, Right.topic(Operation.DESCRIBE, topic));
     }
@@ -52,7 +52,7 @@ public record Denials(Rights rights, RequestContext client) {
                         && !rights.isDenied(client, Right.group(Operation.DESCRIBE, each.group())));
     }
 
-    /** The status without the moves of hidden topics, and without their names in what needs attention. */
+    /** The status without the reassignments of hidden topics, and without their names in the attention items. */
     public DescribeStatus.Result status(ClusterStats clusterStats) {
         DescribeStatus.Result all = clusterStats.status();
         return new DescribeStatus.Result(

@@ -19,9 +19,9 @@ import java.util.function.ToLongFunction;
 /**
  * A consumer group in a stats snapshot.
  *
- * @param rank the place among the coordinator's groups, from 0: first those with members, then those with the latest commits
- * @param positions by topic and partition; without partitions whose end no broker has told
- * @param isPartial whether {@code positions} lacks such a partition
+ * @param rank its rank among the coordinator's groups, from 0: first those with members, then by latest commit
+ * @param positions ordered by topic and partition, omitting partitions whose end no broker reported
+ * @param isPartial whether any partition was omitted
  */
 public record GroupLag(
         String name,
@@ -32,11 +32,11 @@ public record GroupLag(
         List<Position> positions,
         boolean isPartial) {
     /**
-     * A group's place in a partition.
+     * A group's position in a partition.
      *
-     * @param offset the committed offset; negative for none
-     * @param lag the offsets that are left to read; see {@link ConsumerLag}
-     * @param deleted the offsets between the committed offset and the log's start, which the group can no longer read
+     * @param offset the committed offset; negative if there is none
+     * @param lag the offsets left to read; see {@link ConsumerLag}
+     * @param deleted the offsets between the committed offset and the log start, which the group can no longer read
      */
     public record Position(String topic, int partition, long offset, long lag, long deleted) {}
 

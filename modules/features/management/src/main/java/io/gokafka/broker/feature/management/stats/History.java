@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The cluster's rates and each group's lag over the last half hour or more, in memory. Safe for use by several threads. */
+/** The cluster's rates and each group's lag over the last half hour or more, in memory. Thread-safe. */
 public final class History {
     private static final int POINTS = 180;
     private static final long SPACING_MILLIS = 10_000;
@@ -22,7 +22,7 @@ public final class History {
     private static final long MIN_TREND_MILLIS = 120_000;
     private static final double[] NONE = {};
 
-    /** A value at a time, in milliseconds since 1970. */
+    /** A value at a time in epoch milliseconds. */
     public record Point(long time, double value) {}
 
     /** Each series ends at the last of these. */
@@ -34,12 +34,12 @@ public final class History {
 
     private final long maxBytes;
 
-    /** A history within its share of the heap. */
+    /** Creates a history limited to its share of the heap. */
     public History() {
         this(StatsBudget.OF_HEAP.history());
     }
 
-    /** The groups of the lowest {@linkplain GroupLag#rank ranks} have a series, as far as the bytes suffice. */
+    /** The best-{@linkplain GroupLag#rank ranked} groups get a series, as many as fit in {@code maxBytes}. */
     History(long maxBytes) {
         this.maxBytes = maxBytes;
     }
@@ -67,7 +67,7 @@ public final class History {
                 .toList();
     }
 
-    /** A series that has no value now gets a gap, as while a coordinator changes. It ends when it is all gaps. */
+    /** A series without a current value gets a gap, for example during a coordinator failover, and is dropped once it is all gaps. */
     private Map<String, double[]> extended(Map<String, double[]> all, Map<String, Double> values, boolean replaces) {
         Map<String, double[]> next = new HashMap<>();
         Set<String> names = new LinkedHashSet<>(values.keySet());
@@ -115,8 +115,9 @@ public final class History {
     }
 
     /**
-     * Whether the lag has grown throughout the last five minutes, or at least two. The lowest lag of each third of that time must be above the
-     * lowest of the third before, and that of the last third above the highest of the first. So bursts that a group catches up with do not count.
+     * Whether the lag has grown throughout the last five minutes, or at least two. That time is split into thirds. Each third's lowest lag
+     * must exceed the previous third's, and the last third's must exceed the highest of the first. Bursts that a group catches up on
+     * therefore do not count.
      */
     static boolean grows(double[] times, double[] lags) {
         int skipped = times.length - lags.length;

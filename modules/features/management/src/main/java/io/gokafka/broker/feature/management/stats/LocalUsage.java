@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** This broker's own statistics. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
+/** This broker's own statistics. Nothing is read from disk, and no sleeping partition is woken. Thread-safe. */
 public final class LocalUsage {
     private static final System.Logger LOG = System.getLogger(LocalUsage.class.getName());
 
@@ -40,7 +40,6 @@ public final class LocalUsage {
     private final Supplier<Optional<FeatureLevel>> heldLevel;
     private final Supplier<List<String>> otherWarnings;
 
-    /** Takes the sources of the statistics. */
     public LocalUsage(
             String version,
             LocalPartitions hosted,
@@ -69,7 +68,7 @@ public final class LocalUsage {
         return version;
     }
 
-    /** The disk, as it was a second ago at most. */
+    /** The disk's usage, at most a second old. */
     public DescribeUsage.Disk disk() {
         DescribeUsage.Disk disk = space.stats();
         return new DescribeUsage.Disk(disk.total(), disk.free(), disk.reserve(), disks.setAsideBytes());
@@ -98,7 +97,7 @@ public final class LocalUsage {
                         each.name(),
                         each.replica().log().sizeInBytes(),
                         each.reader().logStartOffset(),
-                        each.reader().end(Isolation.READ_UNCOMMITTED), // a record that is not due is no lag
+                        each.reader().end(Isolation.READ_UNCOMMITTED), // a record that is not due yet is not lag
                         each.replica().isLeader()));
             } catch (StorageException | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "{0} is closed or failed: {1}", each.name(), e.getMessage());

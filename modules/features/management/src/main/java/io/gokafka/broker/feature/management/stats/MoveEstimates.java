@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * How far the moves are, and when they will end. The pace is how fast the bytes that are left become fewer, so it allows for producers. Moves
- * share the brokers' throttles: a small move ends first, and the others then go faster. Pure.
+ * Estimates the progress and remaining time of reassignments. The rate is how fast the remaining bytes shrink, so it allows for producers.
+ * Reassignments share the brokers' throttles, so a small one finishes first and the others then speed up. Pure.
  */
 final class MoveEstimates {
     /** The rate is averaged over roughly this long, because a single poll may fall between two large batches. */
@@ -24,13 +24,13 @@ final class MoveEstimates {
     /** If a poll without reassignments is older than this, it says too little about when they began. */
     private static final double RECENT_SECONDS = 5;
 
-    /** A longer estimate means that the moves stand still. */
+    /** A longer estimate means that the reassignments have stalled. */
     private static final double MAX_SECONDS = 30 * 86_400;
 
     private MoveEstimates() {}
 
     /**
-     * The moves in progress, in their order.
+     * The reassignments in progress, in order.
      *
      * @param stats finds a partition in the new snapshot
      */
@@ -64,7 +64,7 @@ final class MoveEstimates {
         return new Move(name, to, total - gap(found, move.adding()), total, OptionalLong.empty());
     }
 
-    /** The bytes that some replicas lack. */
+    /** The bytes that these replicas are missing. */
     private static long gap(Optional<PartitionStats> partition, List<BrokerId> replicas) {
         return partition.stream()
                 .flatMapToLong(stats -> replicas.stream().mapToLong(id -> stats.bytes() - stats.bytesOn(id)))
@@ -88,7 +88,8 @@ final class MoveEstimates {
             Optional<PartitionStats> earlier =
                     before.partition(each.getKey().topic(), each.getKey().partition());
             Optional<PartitionStats> later = stats.apply(each.getKey());
-            // A cancelled move leaves a larger gap, and a deleted topic none. Neither says anything about the pace.
+            // A canceled reassignment leaves a larger gap, and a deleted topic none. Neither says anything about the
+            // rate.
             closed += later.isEmpty() ? 0 : Math.max(0, gap(earlier, each.getValue()) - gap(later, each.getValue()));
         }
         long secondsBefore = before.status().secondsLeftToMove().orElse(0);
@@ -98,7 +99,7 @@ final class MoveEstimates {
                         / (seconds + AVERAGED_SECONDS);
     }
 
-    /** For each move, the bytes that all moves together copy until that move ends. */
+    /** For each reassignment, the total bytes that all of them copy before it finishes. */
     private static Map<TopicPartition, Long> bytesUntilEnd(List<Move> moves) {
         List<Move> smallestFirst = new ArrayList<>(moves);
         smallestFirst.sort(Comparator.comparingLong(move -> move.total() - move.copied()));

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * A partition in a stats snapshot.
  *
  * @param state its leader and replicas
- * @param logs what the brokers that answered have told of their replicas
+ * @param logs the replicas as the responding brokers reported them
  * @param gaps the offsets that restores have skipped
  */
 public record PartitionStats(String topic, Metadata.Partition state, List<Told> logs, List<OffsetGap> gaps) {
@@ -20,8 +20,8 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
     public record Told(BrokerId broker, DescribeUsage.Log log) {}
 
     /**
-     * The same without a leader, when that broker has answered and no replica leads. A broker without a replica knows only the last leader
-     * that the metadata has noted, and nobody notes that a leader has lost its majority.
+     * This partition without a leader, if that broker responded and no replica is leading. A broker without a replica only knows the last
+     * leader in the metadata, and nothing records there that a leader has lost its majority.
      */
     public PartitionStats confirmed() {
         boolean hasAnswered = false;
@@ -41,7 +41,7 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
                 : this;
     }
 
-    /** Whether any replica has told its offsets. If not, they are 0. */
+    /** Whether any replica reported its offsets. If not, they are 0. */
     public boolean isKnown() {
         return !logs.isEmpty();
     }
@@ -76,7 +76,7 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
         return 0;
     }
 
-    /** Whether a broker leads it. */
+    /** Whether this broker is the leader. */
     public boolean isLedBy(BrokerId broker) {
         return state.leader().isPresent() && state.leader().get().equals(broker);
     }
@@ -86,12 +86,15 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
         return state.replicas().size() - state.available().size();
     }
 
-    /** Whether it has a leader and misses a replica. */
+    /** Whether the partition has a leader but is missing a replica. */
     public boolean isUnderReplicated() {
         return state.leader().isPresent() && missing() > 0;
     }
 
-    /** Whether {@code acks=all} cannot succeed: that needs a leader, a majority, and {@code minInSync} replicas if the partition has so many. */
+    /**
+     * Whether {@code acks=all} cannot succeed. It needs a leader, a majority, and {@code minInSync} replicas if the partition has that
+     * many.
+     */
     public boolean isUnderMinIsr(int minInSync) {
         int replicas = state.replicas().size();
         return state.leader().isEmpty()

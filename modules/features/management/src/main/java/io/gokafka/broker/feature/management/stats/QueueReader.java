@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Polls all brokers for their share group statistics, in parallel with the rest of a poll. For one thread, and for one use. */
+/** Polls all brokers for their share group statistics, in parallel with the rest of a poll. Single-threaded and single use. */
 final class QueueReader {
     private static final System.Logger LOG = System.getLogger(QueueReader.class.getName());
     private static final Duration ANSWER = Duration.ofSeconds(3);
@@ -23,7 +23,7 @@ final class QueueReader {
         this.from = from;
     }
 
-    /** Nobody is asked in a cluster that has never had a share group. */
+    /** Sends no requests in a cluster that has never had a share group. */
     static QueueReader start(StatsCollector.Sources from) {
         QueueReader reader = new QueueReader(from);
         if (from.metadata().image().topic(TopicNames.SHARE_GROUP_STATE).isPresent()) {

@@ -13,11 +13,11 @@ import java.util.Set;
 /**
  * The raw inputs of a stats snapshot.
  *
- * @param time in milliseconds since 1970
+ * @param time in epoch milliseconds
  * @param cluster the metadata, with all topics
- * @param moves the partitions that are being moved
- * @param usage of the brokers that answered
- * @param queues the share groups of the brokers that answered
+ * @param moves the partitions that are being reassigned
+ * @param usage the statistics of the brokers that responded
+ * @param queues the share groups of the brokers that responded
  * @param stalled the brokers whose disks are stalled
  * @param health the broken links and the suspect brokers
  * @param usedOffsets has the gaps that restores have left
@@ -31,7 +31,7 @@ record Readings(
         Set<BrokerId> stalled,
         ClusterHealth health,
         UsedOffsets usedOffsets) {
-    /** Of a cluster without share groups. */
+    /** The readings of a cluster without share groups. */
     Readings(
             long time,
             Metadata.Result cluster,

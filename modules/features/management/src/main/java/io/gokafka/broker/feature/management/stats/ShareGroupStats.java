@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 public record ShareGroupStats(Map<String, Group> groups, Omitted omitted) {
     static final ShareGroupStats NONE = new ShareGroupStats(Map.of(), Omitted.NONE);
 
-    /** A share group, and the broker that has told of it. */
+    /** A share group, and the broker that reported it. */
     public record Group(BrokerId coordinator, List<QueueFigures> partitions) {}
 
     private record Head(String group, String topic, int partition, long startOffset) {}
 
-    /** Two brokers may tell of one group while its state changes its leader. The group then counts once. */
+    /** Two brokers may report the same group during a coordinator failover, but it counts once. */
     static ShareGroupStats of(Map<BrokerId, DescribeQueues.Result> told) {
         Map<String, Group> groups = new TreeMap<>();
         told.forEach((broker, stats) -> stats.partitions().stream()
@@ -45,7 +45,7 @@ public record ShareGroupStats(Map<String, Group> groups, Omitted omitted) {
                 .toList();
     }
 
-    /** The same with only some partitions. A group that has none of them is left out. */
+    /** These statistics for only some partitions. Groups with none of them are omitted. */
     public ShareGroupStats only(Predicate<QueueFigures> isKept) {
         Map<String, Group> kept = new TreeMap<>(groups);
         kept.replaceAll((_, group) -> new Group(

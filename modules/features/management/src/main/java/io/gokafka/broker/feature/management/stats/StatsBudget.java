@@ -3,8 +3,8 @@ package io.gokafka.broker.feature.management.stats;
 import io.gokafka.api.memory.MemoryAccount;
 
 /**
- * The heap budget for client statistics, in bytes. A broker's own groups have a budget of their own, so the groups on its page of
- * metrics do not become fewer when the cluster grows.
+ * The heap budget for client statistics, in bytes. A broker's own groups have a separate budget, so that its metrics page does not lose
+ * groups as the cluster grows.
  */
 record StatsBudget(long heapBytes) {
     static final StatsBudget OF_HEAP = new StatsBudget(MemoryAccount.HEAP.partOfHeap(1));
@@ -25,7 +25,7 @@ record StatsBudget(long heapBytes) {
         return ownQueues() / Math.max(2, brokers - 1);
     }
 
-    /** For the list of each broker. */
+    /** The budget for each broker's list. */
     long transactions(int brokers) {
         return heapBytes / 64 / Math.max(1, brokers);
     }

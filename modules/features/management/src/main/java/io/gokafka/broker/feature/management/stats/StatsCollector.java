@@ -29,10 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Polls the cluster for statistics, once per {@link ClusterStats#interval} while someone is watching. Otherwise polls are
- * eight times as far apart, so that an idle cluster stays idle.
+ * Polls the cluster for statistics, once per {@link ClusterStats#interval} while someone is watching. Otherwise polls are eight times as
+ * far apart, so that an idle cluster stays idle.
  *
- * <p>Threading: one worker makes them; the rest is safe for use by several threads.
+ * <p>Threading: one worker polls; everything else is thread-safe.
  */
 public final class StatsCollector {
     private static final System.Logger LOG = System.getLogger(StatsCollector.class.getName());
@@ -85,7 +85,7 @@ public final class StatsCollector {
         return latest;
     }
 
-    /** The same, but when a new one is due, it is waited for. */
+    /** The latest snapshot, waiting for a new one if it is due. */
     public ClusterStats fresh(Duration atMost) throws InterruptedException {
         CountDownLatch made = next.get();
         boolean isDue = isOutdated || isDue(1);
@@ -93,7 +93,7 @@ public final class StatsCollector {
         return isDue && made.await(atMost.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
     }
 
-    /** As {@link #fresh}. If no new snapshot arrives in time, the attention items include the age of the old one. */
+    /** Like {@link #fresh}. If no new snapshot arrives in time, the attention items include the age of the old one. */
     public ClusterStats dated(Duration atMost) throws InterruptedException {
         ClusterStats clusterStats = fresh(atMost);
         return clusterStats.time() == 0
@@ -103,7 +103,7 @@ public final class StatsCollector {
                                 .toList());
     }
 
-    /** Whether this broker knows a leader of the metadata now. Without one, the broker may lack changes. */
+    /** Whether this broker currently knows a metadata leader. Without one, it may be missing changes. */
     public boolean knowsMetadataLeader() {
         return from.metadata().leader().isPresent();
     }

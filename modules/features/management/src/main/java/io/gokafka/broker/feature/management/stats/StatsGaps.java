@@ -19,7 +19,7 @@ public final class StatsGaps {
 
     private StatsGaps() {}
 
-    /** Present when the next poll is overdue. {@code now} is in milliseconds since 1970. */
+    /** Present when the next poll is overdue. {@code now} is in epoch milliseconds. */
     public static Optional<String> age(ClusterStats clusterStats, long now) {
         if (clusterStats.time() == 0) {
             return Optional.of("This broker has not collected the cluster's statistics, groups and queues yet.");
@@ -59,7 +59,7 @@ public final class StatsGaps {
                 .map(each -> new TopicPartition(each.topic(), each.state().partition())));
     }
 
-    /** Names the first few of the partitions whose leaders have not answered. Empty without any. */
+    /** Names the first few partitions whose leaders did not respond. Empty if there are none. */
     public static Optional<String> unanswered(Stream<TopicPartition> partitions) {
         List<TopicPartition> all = partitions
                 .distinct()

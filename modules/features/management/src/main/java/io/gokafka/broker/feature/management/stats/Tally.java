@@ -56,7 +56,7 @@ final class Tally {
         }
     }
 
-    /** By the broker's own uptime, which no clock disturbs. After a restart there is no rate this once. */
+    /** Uses the broker's uptime, which clock changes do not affect. The first poll after a restart has no rate. */
     private void addRates(BrokerId broker, DescribeUsage.Result usage, DescribeUsage.Result earlier) {
         double seconds = usage.uptime().minus(earlier.uptime()).toMillis() / 1e3;
         if (seconds <= 0) {

@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 /**
  * A topic in a stats snapshot.
  *
- * @param partitions in the order of their numbers
- * @param rates in a second, on all brokers together
+ * @param partitions ordered by number
+ * @param rates per second, across all brokers
  * @param isUneven whether its partitions have different replication factors
  */
 public record TopicStats(String name, List<PartitionStats> partitions, DescribeUsage.Traffic rates, boolean isUneven) {
@@ -22,7 +22,7 @@ public record TopicStats(String name, List<PartitionStats> partitions, DescribeU
         return sum;
     }
 
-    /** A partition, if the topic had it then. */
+    /** A partition, if it existed at the time. */
     public Optional<PartitionStats> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
     }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactional producers of all brokers, regardless of a user's rights. A coordinator confirms its list with its replicas, so the brokers
- * are asked only when somebody looks. Safe for use by several threads.
+ * The transactional producers of all brokers, regardless of a user's permissions. A coordinator confirms its list with its replicas, so
+ * brokers are only queried on demand. Thread-safe.
  */
 public final class TransactionCollector {
     /** Five times the default timeout of Kafka's producers. */
@@ -30,14 +30,14 @@ public final class TransactionCollector {
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final long RECENT_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** A producer, and the broker that has listed it. */
+    /** A producer, and the broker that listed it. */
     public record Listed(BrokerId coordinator, ListTransactions.Transaction transaction) {
-        /** The transactional id. */
+        /** The transactional ID. */
         public String id() {
             return transaction.transactionalId();
         }
 
-        /** Whether the transaction has been open for so long that it needs attention; {@code now} is in milliseconds since 1970. */
+        /** Whether the transaction has been open for so long that it needs attention; {@code now} is in epoch milliseconds. */
         public boolean isOld(long now) {
             return transaction.started() >= 0 && now - transaction.started() > OLD.toMillis();
         }
@@ -54,14 +54,13 @@ public final class TransactionCollector {
     private final AtomicReference<@Nullable CompletableFuture<Result>> listing = new AtomicReference<>();
     private volatile @Nullable Open open;
 
-    /** Takes whom to ask. */
     public TransactionCollector(Supplier<ClusterImage> image, Supplier<List<BrokerInfo>> brokers, Peers peers) {
         this.image = image;
         this.brokers = brokers;
         this.peers = peers;
     }
 
-    /** Asks all brokers that are up, and waits for up to a second. Callers that overlap share one list, which bounds the memory. */
+    /** Queries all live brokers, waiting up to a second. Concurrent callers share one list, which bounds the memory. */
     public Result now() throws InterruptedException {
         CompletableFuture<Result> own = new CompletableFuture<>();
         CompletableFuture<Result> running = listing.compareAndExchange(null, own);
@@ -130,7 +129,7 @@ public final class TransactionCollector {
         try {
             lists.put(broker, peers.ask(broker, request, ANSWER));
         } catch (RequestException | InterruptedException _) {
-            // The result names the broker as unanswered.
+            // The result lists the broker as unanswered.
         }
     }
 }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sums the per-user statistics of all brokers on demand. Any user may ask, so a result serves all requests of the next second.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 public final class UserStatsCollector {
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** Reads one broker's statistics. */
     public interface Source {
-        /** Empty when the broker counts nothing. Throws {@link RequestException}. */
+        /** Empty if the broker has metrics disabled. Throws {@link RequestException}. */
         Optional<List<User>> usersOn(BrokerId broker) throws InterruptedException;
     }
 
@@ -38,7 +38,7 @@ public final class UserStatsCollector {
     private DescribeUserUsage.@Nullable Result latest;
     private long collectedAt;
 
-    /** Asks no broker yet. */
+    /** Sends no requests yet. */
     public UserStatsCollector(Supplier<List<BrokerInfo>> brokers, Source source, LongSupplier nanos) {
         this.brokers = brokers;
         this.source = source;

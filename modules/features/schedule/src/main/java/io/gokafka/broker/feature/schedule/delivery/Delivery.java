@@ -22,9 +22,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Delivers due records of one partition. One transaction appends the records' tombstones to the schedule topic, and the records to the target.
+ * Delivers one partition's due records. A single transaction appends their tombstones to the schedule topic, and the records to the target.
  *
- * <p>Threading: for the scheduler's thread, except for {@link #refusal} and {@link #step}; blocks. Errors: {@link RequestException}, and the records still wait.
+ * <p>Threading: confined to the scheduler's thread, except for {@link #refusal} and {@link #step}; blocks. Errors: {@link
+ * RequestException}, after which the records are still pending.
  */
 final class Delivery {
     private static final System.Logger LOG = System.getLogger(Delivery.class.getName());
@@ -52,17 +53,17 @@ final class Delivery {
         this.readAhead = readAhead;
     }
 
-    /** Why a record was last refused. */
+    /** Why a record was last rejected. */
     String refusal() {
         return refusal;
     }
 
-    /** Counts the beginnings and the ends of deliveries, and so is odd during a delivery. */
+    /** Counts the starts and ends of deliveries, so it is odd during one. */
     long step() {
         return step.get();
     }
 
-    /** Delivers those records that the target takes, and that no client moves or cancels first. Returns their number. */
+    /** Delivers the records that the target accepts and that no client reschedules or cancels first. Returns their number. */
     int deliver(ClusterImage.Topic schedules, Target target, List<Waiting> due) throws InterruptedException {
         step.incrementAndGet();
         try (var _ = services.reserve(due)) {
@@ -87,7 +88,7 @@ final class Delivery {
         }
     }
 
-    /** Checks before the transaction what can be known here, so that the target gets no aborted records. */
+    /** Runs all local checks before the transaction, so that the target gets no aborted records. */
     private List<Waiting> accepted(List<Waiting> due, Map<Long, Record> content, Target target) {
         List<Waiting> accepted = new ArrayList<>();
         BitSet partitions = new BitSet();
@@ -126,7 +127,7 @@ final class Delivery {
         waiting.refuse(record);
     }
 
-    /** Returns the records whose keys had no newer record before their tombstones. Commits only if those are all records. */
+    /** Returns the records whose keys had no newer record before their tombstones. Commits only if that is all of them. */
     private List<Waiting> attempt(
             ClusterImage.Topic schedules, Target target, List<Waiting> records, Map<Long, Record> content)
             throws InterruptedException {
@@ -136,7 +137,7 @@ final class Delivery {
         waiting.began(transaction);
         try {
             appendTombstones(schedules, scheduled);
-            // A tombstone after a newer record would erase a moved schedule, or deliver a cancelled one.
+            // A tombstone after a newer record would erase a rescheduled record, or deliver a canceled one.
             List<Waiting> unchanged = waiting.unchanged(records);
             if (unchanged.size() < records.size()) {
                 abort(transaction);
@@ -152,7 +153,7 @@ final class Delivery {
         return records;
     }
 
-    /** Returns when this replica can read the tombstones. */
+    /** Returns once this replica can read the tombstones. */
     private void appendTombstones(ClusterImage.Topic schedules, List<Record> records) throws InterruptedException {
         TopicLog partition = log.log();
         List<Record> tombstones = records.stream()

@@ -35,9 +35,9 @@ import java.util.stream.Collectors;
 /**
  * The transactional producer of one partition's leader. Each transaction has its own epoch (KIP-890).
  *
- * <p>A request is repeated through a change of leaders, which costs less than aborting the delivery and starting again.
+ * <p>Requests are retried through a leader change, which is cheaper than aborting the delivery and starting over.
  *
- * <p>Threading: for one thread; blocks. Errors: {@link RequestException}, after which the caller aborts.
+ * <p>Threading: single-threaded; blocks. Errors: {@link RequestException}, after which the caller aborts.
  */
 final class DeliveryProducer {
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(60);
@@ -73,7 +73,10 @@ final class DeliveryProducer {
         this.id = "gokafka-schedules-" + partition.topic() + "-" + partition.partition();
     }
 
-    /** The identity of the next transaction. The first call, and the first call after a failure, abort the open transaction of an earlier leader. */
+    /**
+     * The identity for the next transaction. The first call, and the first after a failure, abort any open transaction of an earlier
+     * leader.
+     */
     ProducerIdentity identity() throws InterruptedException {
         while (identity.isEmpty()) {
             try {
@@ -89,7 +92,7 @@ final class DeliveryProducer {
         return identity.get();
     }
 
-    /** Proves the leadership first, so that a deposed leader does not fence its successor. */
+    /** Confirms leadership first, so that a deposed leader does not fence its successor. */
     private ProducerIdentity initialize() throws InterruptedException {
         var _ = caller.await(replica.readBarrier(), REQUEST_TIMEOUT);
         InitProducer.Result granted = askCoordinator(
@@ -97,7 +100,7 @@ final class DeliveryProducer {
         return new ProducerIdentity(granted.producerId(), granted.producerEpoch());
     }
 
-    /** Appends all records that the transaction has for the target, to all partitions side by side. */
+    /** Appends all of the transaction's records for the target, to all partitions in parallel. */
     void send(Target target, List<Record> records) throws InterruptedException {
         Map<Integer, List<Record>> byPartition =
                 records.stream().collect(Collectors.groupingBy(target::partitionOf, TreeMap::new, Collectors.toList()));
@@ -117,7 +120,7 @@ final class DeliveryProducer {
         }
     }
 
-    /** Appends all records that the transaction has for one partition. Returns the offset after the last record. */
+    /** Appends all of the transaction's records for one partition. Returns the offset after the last. */
     long send(ClusterImage.Topic topic, int partition, int maxBatchBytes, List<Record> records)
             throws InterruptedException {
         long end = 0;
@@ -134,7 +137,7 @@ final class DeliveryProducer {
         end(true);
     }
 
-    /** After a failed abort, the next {@link #identity} or the transaction's timeout aborts. */
+    /** If the abort fails, the next {@link #identity} or the transaction timeout aborts instead. */
     void abort() throws InterruptedException {
         end(false);
     }
@@ -145,7 +148,7 @@ final class DeliveryProducer {
         identity = Optional.of(retry(_ -> askCoordinator(request)).producer());
     }
 
-    /** The records get a new timestamp, because the target's retention could delete an old record at once. */
+    /** The records get a new timestamp, because the target's retention could delete an old one immediately. */
     private RecordBatch batchFrom(int sequence, List<Record> records, int maxBytes) {
         ProducerIdentity producer = identity.orElseThrow();
         RecordBatchBuilder batch = new RecordBatchBuilder(1024)
@@ -163,7 +166,7 @@ final class DeliveryProducer {
         return batch.build();
     }
 
-    /** Each attempt sends a copy, because a leader on this broker keeps and changes the bytes. */
+    /** Each attempt sends a copy, because a local leader keeps and modifies the bytes. */
     private Produce.Result produce(ClusterImage.Topic topic, int partition, RecordBatch batch)
             throws InterruptedException {
         RecordBatch copy = RecordBatch.at(

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the schedulers of one broker share.
+ * What one broker's schedulers share.
  *
- * @param reads for the batches of schedule topics
- * @param records for the records that are delivered or listed. A holder may wait for {@code reads}
- * @param readAhead apart from {@code records}, because only an empty budget grants the memory for a very large record
+ * @param reads the budget for the batches of schedule topics
+ * @param records the budget for records that are being delivered or listed. A holder may wait for {@code reads}
+ * @param readAhead separate from {@code records}, because only an empty budget grants the memory for a very large record
  */
 public record DeliveryServices(
         Kernel kernel,
@@ -23,15 +23,15 @@ public record DeliveryServices(
         MemoryBudget reads,
         MemoryBudget records,
         MemoryBudget readAhead) {
-    /** The objects around the bytes of a decoded record. */
+    /** The object overhead of a decoded record. */
     private static final int RECORD_OVERHEAD = 400;
 
-    /** Waits for the memory that some records take when they are decoded, and again in a batch. */
+    /** Waits for enough memory to hold these records decoded, and again in a batch. */
     public Reservation reserve(List<Waiting> waiting) {
         return records.reserve(bytesOf(waiting));
     }
 
-    /** The same for records that are read ahead; empty when that memory is short. */
+    /** Reserves memory for records that are read ahead; empty if there is not enough. */
     Optional<Reservation> reserveSpare(List<Waiting> waiting) {
         return readAhead.reserveSpare(bytesOf(waiting));
     }

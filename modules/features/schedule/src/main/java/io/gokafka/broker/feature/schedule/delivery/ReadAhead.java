@@ -11,19 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the content of the records that are due soon. The due times of a large batch may lie far apart, and each delivery would read such a batch again.
- * The content at an offset never changes, so nothing here can be out of date.
+ * Caches the content of records that are due soon. The due times in a large batch may be far apart, and each delivery would otherwise read
+ * the batch again. The content at an offset never changes, so the cache is never stale.
  *
- * <p>Threading: one thread calls {@link #refresh}; any thread calls the other methods.
+ * <p>Threading: one thread calls {@link #refresh}, and any thread may call the other methods.
  */
 final class ReadAhead implements AutoCloseable {
-    /** The pause between two calls of {@link #refresh}. */
+    /** The interval between calls to {@link #refresh}. */
     static final Duration INTERVAL = Duration.ofSeconds(4);
 
     private static final System.Logger LOG = System.getLogger(ReadAhead.class.getName());
     private static final long AHEAD_MILLIS = 2 * INTERVAL.toMillis();
 
-    /** A record that has been due for longer waits for something else than a read. */
+    /** A record that is overdue by more than this is waiting for something other than a read. */
     private static final long BEHIND_MILLIS = 1000;
 
     private final DeliveryServices services;
@@ -39,7 +39,7 @@ final class ReadAhead implements AutoCloseable {
         this.waiting = waiting;
     }
 
-    /** As {@link ScheduleLog#load}. */
+    /** Like {@link ScheduleLog#load}. */
     Map<Long, Record> load(List<Waiting> wanted) {
         Map<Long, Record> known = kept;
         Map<Long, Record> found = log.load(wanted.stream()
@@ -49,7 +49,7 @@ final class ReadAhead implements AutoCloseable {
         return found;
     }
 
-    /** Keeps nothing while memory is short. */
+    /** Caches nothing while memory is short. */
     void refresh() throws InterruptedException {
         Optional<Reservation> spare = Optional.empty();
         Map<Long, Record> content = Map.of();

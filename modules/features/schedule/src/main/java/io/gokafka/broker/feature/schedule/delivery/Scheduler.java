@@ -20,14 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when the records of one partition are delivered, for as long as this broker leads the partition.
+ * Decides when one partition's records are delivered, for as long as this broker leads it.
  *
- * <p>Threading: one virtual thread calls {@link #run}; the public methods are for any thread.
+ * <p>Threading: one virtual thread calls {@link #run}, and the public methods are thread-safe.
  */
 public final class Scheduler {
     private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
 
-    /** Of one transaction. */
+    /** Per transaction. */
     static final int MAX_RECORDS = 10_000;
 
     /** Records that become due within this time share a transaction. */
@@ -42,7 +42,7 @@ public final class Scheduler {
     /** How long an earlier leader may take to finish its delivery. */
     private static final Duration HANDOVER = Duration.ofSeconds(2);
 
-    /** A shorter delay is no problem for an operator. */
+    /** A shorter delay does not concern an operator. */
     private static final long NOTABLE_MILLIS = 5000;
 
     private final DeliveryServices services;
@@ -77,12 +77,12 @@ public final class Scheduler {
         return log;
     }
 
-    /** The partition's waiting records. */
+    /** The partition's pending records. */
     public WaitingRecords waiting() {
         return waiting;
     }
 
-    /** Returns a test whether any delivery has run between this call and the test. */
+    /** Returns a check for whether any delivery has run since this call. */
     public BooleanSupplier watchDeliveries() {
         long step = delivery.step();
         return () -> step % 2 == 1 || delivery.step() != step || !leads();
@@ -120,7 +120,7 @@ public final class Scheduler {
                 .filter(_ -> summary.dropped() > 0));
     }
 
-    /** Returns when this broker leads the partition no more. A delivery that has begun is finished first. */
+    /** Returns once this broker no longer leads the partition, after finishing any delivery in progress. */
     void run() throws InterruptedException {
         WakeUp change = new WakeUp();
         Runnable onCommit = change::wake;
@@ -144,7 +144,7 @@ public final class Scheduler {
         }
     }
 
-    /** Lets {@link #run} return after the present round. For any thread. */
+    /** Makes {@link #run} return after the current round. Thread-safe. */
     void stop() {
         isStopped = true;
     }
@@ -203,7 +203,7 @@ public final class Scheduler {
         if (topic.isEmpty()) {
             return MAX_SLEEP_MILLIS;
         }
-        // Also without a delivery: the open transaction of an earlier leader would stop the target's readers.
+        // Even without a delivery, because an earlier leader's open transaction would block the target's readers.
         var _ = producer.identity();
         if (services.targets().obstacle(image, topic.get()).isPresent()) {
             return MAX_SLEEP_MILLIS;
@@ -218,7 +218,9 @@ public final class Scheduler {
                 : Math.clamp(nextDue - services.kernel().clock().strictlyReachedMillis(), 1, MAX_SLEEP_MILLIS);
     }
 
-    /** After a failure, transactions shrink. So a record that the target's leader refuses ends up alone, and little is aborted meanwhile. */
+    /**
+     * Transactions shrink after a failure, so a record that the target's leader rejects ends up alone, and little is aborted on the way.
+     */
     private void deliver(ClusterImage.Topic topic, Target target, List<Waiting> due) throws InterruptedException {
         if (!due.isEmpty()) {
             int afterSuccess = Math.min(MAX_RECORDS, 4 * maxRecords);

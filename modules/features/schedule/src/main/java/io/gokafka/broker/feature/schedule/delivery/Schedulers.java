@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
-/** Runs a {@link Scheduler} for each partition of a schedule topic that this broker leads. Safe for use by several threads. */
+/** Runs a {@link Scheduler} for each partition of a schedule topic that this broker leads. Thread-safe. */
 public final class Schedulers {
     private static final Duration LEADER_CHECK = Duration.ofMillis(200);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -32,7 +32,10 @@ public final class Schedulers {
         services.kernel().metadata().onChange(_ -> metadataChanges.release());
     }
 
-    /** Starts schedulers until the thread is interrupted, and then stops all. Without a schedule topic, only a change of the metadata wakes the thread. */
+    /**
+     * Starts schedulers until the thread is interrupted, and then stops them all. Without a schedule topic, only a metadata change wakes
+     * the thread.
+     */
     public void supervise() throws InterruptedException {
         try {
             while (true) {
@@ -77,7 +80,7 @@ public final class Schedulers {
                 || !log.replica().isLeaderReady()) {
             return Optional.empty();
         }
-        // The scheduler of a replica that was closed and opened again has to end first.
+        // If the replica was closed and reopened, its old scheduler must end first.
         return Optional.of(running.computeIfAbsent(key, _ -> start(key, log)).scheduler())
                 .filter(scheduler -> scheduler.log().log().equals(log));
     }
@@ -104,7 +107,7 @@ public final class Schedulers {
         return List.copyOf(running.values());
     }
 
-    /** Lets the running deliveries commit, so that a restart leaves no open transaction that holds back the target's consumers. */
+    /** Lets running deliveries commit, so that a restart leaves no open transaction to block the target's consumers. */
     public void finish() {
         List<Running> last = startNoMore();
         last.forEach(each -> each.scheduler().stop());

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
-/** Waiting records in their order of delivery: a binary heap that can remove any record. A record is in at most one queue. For one thread at a time. */
+/** Pending records in delivery order: a binary heap that can remove any record. A record is in at most one queue. One thread at a time. */
 final class DueQueue {
     private final ArrayList<Waiting> heap = new ArrayList<>();
     private int largestSize;

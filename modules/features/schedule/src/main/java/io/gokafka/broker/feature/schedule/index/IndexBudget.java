@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How many records may wait in the partitions that one broker leads. Safe for use by several threads. */
+/** Limits the pending records in the partitions that one broker leads. Thread-safe. */
 public final class IndexBudget {
-    /** The heap that a {@link Waiting} record takes with its places in the table and the queue. */
+    /** The heap size of a {@link Waiting} record, with its slots in the table and the queue. */
     public static final int RECORD_BYTES = 64;
 
-    /** The least room beyond the limit for the records that are admitted side by side. */
+    /** The minimum headroom beyond the limit, for records that are admitted concurrently. */
     private static final int MIN_MARGIN = 200;
 
     private final long limit;
@@ -27,7 +27,7 @@ public final class IndexBudget {
         this.limit = limit;
     }
 
-    /** The waiting records divided by the limit. */
+    /** The number of pending records as a fraction of the limit. */
     public double usedRatio() {
         return (double) waiting.total() / limit;
     }
@@ -57,7 +57,7 @@ public final class IndexBudget {
         return Math.max(MIN_MARGIN, limit / 8);
     }
 
-    /** Whether half of the memory is free, or room for a number of records. */
+    /** Whether half of the memory is free, or there is room for this many records. */
     boolean isWorthRefill(long records) {
         return limit - inMemory.get() >= Math.min(records, limit / 2);
     }
@@ -67,7 +67,7 @@ public final class IndexBudget {
         return new Share(topic);
     }
 
-    /** The part of one partition. For one thread at a time. */
+    /** One partition's share. One thread at a time. */
     final class Share {
         private final String topic;
         private long ownInMemory;
@@ -77,7 +77,7 @@ public final class IndexBudget {
             this.topic = topic;
         }
 
-        /** Notes the records in the index, and the records that will enter the index later. */
+        /** Sets the number of records in the index, and of those that will enter it later. */
         void set(long indexed, long notIndexed) {
             inMemory.addAndGet(indexed - ownInMemory);
             waiting.add(topic, indexed + notIndexed - ownInMemory - ownElsewhere);
@@ -85,7 +85,7 @@ public final class IndexBudget {
             ownElsewhere = notIndexed;
         }
 
-        /** Whether the partition must drop records, as when the broker has inherited the partitions of another broker. */
+        /** Whether the partition must drop records, for example after this broker has inherited another's partitions. */
         boolean isExceeded() {
             long most = limit + margin();
             return inMemory.get() > most && ownInMemory > most / partitions.get();

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps an index equal to a partition's log. Records below the last stable offset change the index. Records from there to the high watermark only hold
- * their keys back, because their transactions may still abort.
+ * Keeps an index in sync with a partition's log. Records below the last stable offset change the index. Those from there to the high
+ * watermark only hold their keys back, because their transactions may still abort.
  *
- * <p>Threading: for one thread at a time. Failure: after an exception, the index may be used only when {@link #catchUp} has succeeded again.
+ * <p>Threading: one thread at a time. Errors: after an exception, the index must not be used until {@link #catchUp} succeeds again.
  */
 final class IndexUpdater {
     private static final long NEVER = Long.MAX_VALUE;
@@ -34,7 +34,7 @@ final class IndexUpdater {
     private final IndexBudget.Share share;
     private final KeyDigest.Maker digests = new KeyDigest.Maker();
 
-    /** This leader's running and aborted deliveries, whose tombstones hold no key back; with an offset above those tombstones. */
+    /** This leader's running and aborted deliveries, whose tombstones hold no key back, each with an offset above those tombstones. */
     private final Map<ProducerIdentity, Long> ownTransactions = new HashMap<>();
 
     private ScheduleIndex index = new ScheduleIndex();
@@ -69,17 +69,17 @@ final class IndexUpdater {
         return scanned;
     }
 
-    /** Whether a key that the index lacks may have a waiting record. */
+    /** Whether a key that is not in the index may have a pending record. */
     boolean mayLackKeys() {
         return index.dropped() + unstableNewKeys > 0;
     }
 
-    /** The earliest due time of the records that wait for the end of a transaction. */
+    /** The earliest due time among the records that are waiting for a transaction to end. */
     long earliestUnstable() {
         return Math.min(earliestUnstable, index.earliestHeld());
     }
 
-    /** Reads the log up to the present high watermark. */
+    /** Reads the log up to the current high watermark. */
     void catchUp() {
         long end = reader.highWatermark();
         fitIntoBudget();
@@ -110,7 +110,7 @@ final class IndexUpdater {
         isLoaded = false;
         index = new ScheduleIndex();
         try (LogPin pin = log.log().pin()) {
-            // Else a value could be read before a compaction, and its tombstone be gone afterwards.
+            // Otherwise a value could be read before a compaction that then removes its tombstone.
             pin.stopCompaction();
             readFromStart(end);
         }
@@ -194,7 +194,7 @@ final class IndexUpdater {
         }
     }
 
-    /** Only a link can bring a record without a readable time. Compaction lets that record replace the key's schedule, and so does the index. */
+    /** Only a link can deliver a record without a valid time. Compaction lets it replace the key's schedule, so the index does too. */
     private static long dueTime(RawRecord record) {
         try {
             return record.isTombstone() ? NEVER : ScheduleHeaders.dueTime(record);
@@ -224,13 +224,13 @@ final class IndexUpdater {
         ownTransactions.put(transaction, reader.highWatermark());
     }
 
-    /** The tombstones of a transaction that may have committed count like those of a client. */
+    /** The tombstones of a transaction that may have committed are treated like a client's. */
     void inDoubt(ProducerIdentity transaction) {
         ownTransactions.remove(transaction);
         forgetUnstable();
     }
 
-    /** The records are removed by their keys, because a new load may have replaced the objects. */
+    /** Removes the records by key, because a reload may have replaced the objects. */
     void committed(ProducerIdentity transaction, List<Waiting> records) {
         ownTransactions.remove(transaction);
         records.forEach(record -> index.cancel(record.key(), record.offset() + 1));

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The 96 bits of SHA-256 that stand for a key. Among a billion waiting keys, two share a digest with a chance of 1 in 100 billion. */
+/** 96 bits of a key's SHA-256. Among a billion pending keys, the chance of a collision is 1 in 100 billion. */
 record KeyDigest(long high, int low) {
-    /** Makes digests. For one thread at a time. */
+    /** Computes digests. One thread at a time. */
     static final class Maker {
         private final MessageDigest sha256;
 

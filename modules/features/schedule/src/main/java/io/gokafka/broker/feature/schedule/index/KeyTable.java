@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.schedule.index;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Waiting records by their keys: a hash table that shrinks, and needs no node beside the record. For one thread at a time. */
+/** Pending records by key: a hash table that shrinks, and uses the records themselves as nodes. One thread at a time. */
 final class KeyTable {
     private static final int MIN_BUCKETS = 16;
 
@@ -14,7 +14,8 @@ final class KeyTable {
         return size;
     }
 
-    @Nullable Waiting get(KeyDigest key) {
+    @Nullable
+    Waiting get(KeyDigest key) {
         Waiting found = buckets[bucketOf(key.low())];
         while (found != null && (found.keyHigh != key.high() || found.keyLow != key.low())) {
             found = found.next;
@@ -22,7 +23,7 @@ final class KeyTable {
         return found;
     }
 
-    /** Adds a record whose key the table lacks. */
+    /** Adds a record whose key is not in the table. */
     void add(Waiting record) {
         link(record);
         if (++size > buckets.length) {
@@ -30,7 +31,7 @@ final class KeyTable {
         }
     }
 
-    /** Removes a record that the table has. */
+    /** Removes a record that is in the table. */
     void remove(Waiting record) {
         int bucket = bucketOf(record.keyLow);
         Waiting before = Objects.requireNonNull(buckets[bucket]);

@@ -6,7 +6,7 @@ import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Lets other virtual threads run during a long read, which never blocks by itself. For one thread. */
+/** Lets other virtual threads run during a long read, which never blocks by itself. Single-threaded. */
 final class Pace {
     private static final Duration WORK = Duration.ofMillis(10);
     private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();

@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.schedule.index;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects as many records as may be in memory together with their values. For one thread. */
+/** Collects as many records as fit in memory together with their values. Single-threaded. */
 final class Page {
     /** Exceeded only by a single record. */
     private static final int MAX_BYTES = 2 << 20;

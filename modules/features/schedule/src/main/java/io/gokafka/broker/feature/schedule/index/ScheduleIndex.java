@@ -7,10 +7,10 @@ import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
 /**
- * The latest record of each key that waits. Does no IO; for one thread at a time.
+ * The latest pending record for each key. No I/O; one thread at a time.
  *
- * <p>An index with too many records drops the latest records. The index then has all records before its <i>horizon</i>, and gets the others by a {@link
- * #beginRefill refill}.
+ * <p>An index with too many records drops those that are due last. It then has all records before its <i>horizon</i>, and gets the others
+ * through a {@link #beginRefill refill}.
  */
 final class ScheduleIndex {
     private static final Waiting NO_HORIZON = new Waiting(new KeyDigest(0, 0), Long.MAX_VALUE, Long.MAX_VALUE, 0);
@@ -22,7 +22,7 @@ final class ScheduleIndex {
     /** The records whose keys have a newer record beyond the last stable offset. */
     private final DueQueue held = new DueQueue();
 
-    /** The records that the target does not take at present. */
+    /** The records that the target currently rejects. */
     private final DueQueue refused = new DueQueue();
 
     private Waiting horizon = NO_HORIZON;
@@ -34,7 +34,7 @@ final class ScheduleIndex {
         return keys.size();
     }
 
-    /** At most so many records wait beyond the horizon. */
+    /** An upper bound on the number of pending records beyond the horizon. */
     long dropped() {
         return dropped;
     }
@@ -122,13 +122,13 @@ final class ScheduleIndex {
         return Math.min(Math.min(nextDue(), horizon.due()), Math.min(earliestHeld(), refused.earliestDue()));
     }
 
-    /** The first records that may be delivered at a time. */
+    /** The first records that can be delivered at the given time. */
     List<Waiting> due(long time, Page page) {
         ready.visitWhile(record -> record.due() <= time && page.add(record));
         return page.records();
     }
 
-    /** The first records from a due time and an offset on. Held and refused records are included. */
+    /** The first records from a due time and an offset on. Held and rejected records are included. */
     List<Waiting> list(long fromTime, long fromOffset, int limit) {
         PriorityQueue<Waiting> first = new PriorityQueue<>(Waiting.ORDER.reversed());
         for (DueQueue queue : List.of(ready, held, refused)) {
@@ -170,7 +170,7 @@ final class ScheduleIndex {
         return dropped > 0 && (ready.size() == 0 || nextDue() > horizon.due());
     }
 
-    /** Prepares for getting the log's records once more, from the start. The index has applied the records below {@code end}. */
+    /** Prepares to reread the log from the start. The index has already applied the records below {@code end}. */
     void beginRefill(long end) {
         horizonBeforeRefill = horizon;
         refillEnd = end;

@@ -19,21 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads the records of a schedule topic's partition. Safe for use by several threads; blocks. Fails as {@link PartitionReader} does. */
+/** Reads the records of a schedule topic's partition. Thread-safe; blocks. Fails like {@link PartitionReader}. */
 public record ScheduleLog(TopicLog log, MemoryBudget memory) {
     private static final int READ_BYTES = 256 << 10;
 
-    /** Gets the records of one batch, which are valid only during the call. */
+    /** Receives the records of one batch, which are only valid during the call. */
     interface BatchVisitor {
         void visit(RecordBatch batch, RawRecords records);
     }
 
-    /** Reads some batches from the first offset of a batch on, without markers and aborted records. Returns the offset at which to go on. */
+    /** Reads batches from a batch's first offset on, skipping markers and aborted records. Returns the offset to continue from. */
     long scan(long from, Isolation isolation, BatchVisitor visitor) {
         return read(from, READ_BYTES, isolation, visitor);
     }
 
-    /** The content of waiting records by their offsets, in a new map. A record is missing when a newer record has replaced it by compaction. */
+    /** The content of pending records by offset, in a new map. A record is missing if compaction has replaced it with a newer one. */
     public Map<Long, Record> load(List<Waiting> wanted) {
         Deque<Waiting> rest = wanted.stream()
                 .sorted(Comparator.comparingLong(Waiting::offset))
@@ -50,7 +50,7 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
         return found;
     }
 
-    /** A read returns one batch at least. Further batches are worth reading only while their records are wanted. */
+    /** A read returns at least one batch. Further ones are only worth reading while their records are wanted. */
     private static int adjacentBytes(Deque<Waiting> rest) {
         long offset = rest.element().offset();
         int bytes = 0;

@@ -4,12 +4,15 @@ import io.gokafka.api.record.RawRecord;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** A record that waits; its key and its value stay in the log. The object is also the node of a {@link KeyTable} and of a {@link DueQueue}, to save memory. */
+/**
+ * A pending record, whose key and value stay in the log. To save memory, it also serves as the node of a {@link KeyTable} and a {@link
+ * DueQueue}.
+ */
 public final class Waiting {
     /** The order of delivery. */
     static final Comparator<Waiting> ORDER = (a, b) -> a.compareTo(b.due, b.offset);
 
-    /** What the objects of a decoded header take. */
+    /** The object overhead of a decoded header. */
     private static final long HEADER_BYTES = 100;
 
     final long keyHigh;
@@ -19,9 +22,10 @@ public final class Waiting {
     private final int bytes;
 
     /** The next record in the same bucket of the table. */
-    @Nullable Waiting next;
+    @Nullable
+    Waiting next;
 
-    /** The place in the queue that has the record. */
+    /** The record's index in its queue. */
     int position;
 
     Waiting(KeyDigest key, long offset, long due, int bytes) {
@@ -37,7 +41,7 @@ public final class Waiting {
         return offset;
     }
 
-    /** The due time, in milliseconds since 1970. */
+    /** The due time, in epoch milliseconds. */
     public long due() {
         return due;
     }

@@ -21,21 +21,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
- * The records that wait in one partition. Each question first reads the log up to the high watermark.
+ * One partition's pending records. Every query first reads the log up to the high watermark.
  *
- * <p>Threading: safe for use by several threads, under one lock. Only {@link #summary} does not block. Errors: a retriable {@link RequestException}.
+ * <p>Threading: thread-safe, under one lock. All methods except {@link #summary} block. Errors: a retriable {@link RequestException}.
  */
 public final class WaitingRecords implements AutoCloseable {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * The state after the last read. Times are milliseconds since 1970, or {@code Long.MAX_VALUE} without such a record.
+     * The state after the last read. Times are in epoch milliseconds, or {@code Long.MAX_VALUE} if there is no such record.
      *
-     * @param dropped about how many of the waiting records did not fit into memory
-     * @param refused how many records the target has refused
-     * @param nextDue of the records that may be delivered
-     * @param earliestUnstable of the records that wait for the end of a transaction
-     * @param earliestDue of all records
+     * @param dropped about how many pending records did not fit in memory
+     * @param refused how many records the target has rejected
+     * @param nextDue the earliest due time of the deliverable records
+     * @param earliestUnstable the earliest due time of the records that are waiting for a transaction to end
+     * @param earliestDue the earliest due time of all records
      * @param readTo the offset after the last record that was read
      */
     public record Summary(
@@ -51,9 +51,9 @@ public final class WaitingRecords implements AutoCloseable {
     public record Listed(List<Waiting> records, boolean hasMore) {}
 
     /**
-     * What waits under a key.
+     * The pending record for a key.
      *
-     * @param isCertain false when an open transaction or a lack of memory may hide the key's state
+     * @param isCertain false if an open transaction or a lack of memory may hide the key's state
      */
     public record Found(Optional<Waiting> record, boolean isCertain) {}
 
@@ -78,7 +78,7 @@ public final class WaitingRecords implements AutoCloseable {
         return summary;
     }
 
-    /** The present state. */
+    /** The current state. */
     public Summary update() throws InterruptedException {
         return current(_ -> summary);
     }
@@ -88,7 +88,7 @@ public final class WaitingRecords implements AutoCloseable {
         return current(index -> index.due(time, new Page(maxRecords)));
     }
 
-    /** Those of some due records whose keys have no newer record, not even in an open transaction. */
+    /** Those of the due records whose keys have no newer record, not even in an open transaction. */
     public List<Waiting> unchanged(List<Waiting> records) throws InterruptedException {
         return current(index -> records.stream().filter(index::isReady).toList());
     }
@@ -114,8 +114,8 @@ public final class WaitingRecords implements AutoCloseable {
     }
 
     /**
-     * Empty when the topic's team has room for a batch with a number of schedules. Blocks only near the limit. A batch is refused as a whole, so new keys beside a
-     * cancellation may use the budget's margin.
+     * Empty if the topic's team has room for a batch with this many schedules. Blocks only near the limit. A batch is rejected as a whole,
+     * so new keys that come with a cancellation may use the budget's margin.
      */
     public Optional<Shortage> checkRoom(RecordBatch batch, int schedules) throws InterruptedException {
         long unread = Math.max(0, reader.highWatermark() - summary.readTo());
@@ -142,7 +142,7 @@ public final class WaitingRecords implements AutoCloseable {
                 newKeys++;
             }
         }
-        // An open transaction may have cancelled a held key already, and have used its room.
+        // An open transaction may already have canceled a held key and reused its room.
         long freed = cancelled.stream()
                 .filter(record -> !updater.index().isHeld(record))
                 .count();
@@ -159,22 +159,22 @@ public final class WaitingRecords implements AutoCloseable {
         change(() -> updater.index().releaseRefused());
     }
 
-    /** Notes a delivery before its tombstones are appended. One of the next three methods must follow. */
+    /** Records a delivery before its tombstones are appended. One of the next three methods must follow. */
     public void began(ProducerIdentity transaction) {
         change(() -> updater.began(transaction));
     }
 
-    /** Notes that a delivery will never commit. */
+    /** Records that a delivery will never commit. */
     public void aborted(ProducerIdentity transaction) {
         change(() -> updater.aborted(transaction));
     }
 
-    /** Notes that a delivery's commit got no answer. The delivery's records wait until the log has the transaction's marker. */
+    /** Records that a delivery's commit got no response. Its records wait until the log has the transaction's marker. */
     public void inDoubt(ProducerIdentity transaction) {
         change(() -> updater.inDoubt(transaction));
     }
 
-    /** Notes a delivery's commit, which the log shows only later. */
+    /** Records a delivery's commit, which the log only shows later. */
     public void committed(ProducerIdentity transaction, List<Waiting> records) {
         change(() -> updater.committed(transaction, records));
     }

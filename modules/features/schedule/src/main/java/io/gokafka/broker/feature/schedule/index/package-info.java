@@ -1,4 +1,4 @@
-/** The waiting records of a partition, as the partition's leader derives them from the log. */
+/** A partition's pending records, which its leader derives from the log. */
 @NullMarked
 package io.gokafka.broker.feature.schedule.index;
 

@@ -11,26 +11,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Reads the headers of a scheduled record. Of several headers with one name, the last counts, as in Kafka's clients. Pure. */
+/** Reads the headers of a scheduled record. As in Kafka's clients, the last header with a given name wins. Pure. */
 public final class ScheduleHeaders {
     private static final byte[] DELIVER_AT = ScheduledRecords.DELIVER_AT.getBytes(StandardCharsets.UTF_8);
 
-    /** More than any time has. */
+    /** Longer than any valid time. */
     private static final int MAX_TIME_BYTES = 128;
 
     private ScheduleHeaders() {}
 
-    /** A record's due time, in milliseconds since 1970. Throws {@link IllegalArgumentException} with the cause and the remedy. */
+    /** A record's due time, in epoch milliseconds. Throws {@link IllegalArgumentException} with the cause and the remedy. */
     public static long dueTime(RawRecord record) {
         return dueTime(record, ScheduledRecords::parseTime);
     }
 
-    /** The same for a record that is not stored yet, by the stricter rules for new times. */
+    /** The due time of a record that is not stored yet, under the stricter rules for new times. */
     static long newDueTime(RawRecord record) {
         return dueTime(record, ScheduledRecords::parseNewTime);
     }
 
-    /** Whether the record names a due time after {@code now}. A header that cannot be read names no time. */
+    /** Whether the record has a due time after {@code now}. An unparsable header counts as none. */
     static boolean isDueAfter(RawRecord record, long now) {
         try {
             return record.lastHeader(DELIVER_AT) != null && dueTime(record) > now;

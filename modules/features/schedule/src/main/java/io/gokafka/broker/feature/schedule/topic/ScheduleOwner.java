@@ -6,9 +6,9 @@ import io.gokafka.broker.text.Hosts;
 import java.util.Optional;
 
 /**
- * The user who has chosen a schedule topic's target.
+ * The user who set a schedule topic's target.
  *
- * @param host from where the user has made the change, for the ACLs that name a host
+ * @param host where the user made the change from, for ACLs that name a host
  */
 record ScheduleOwner(String user, String host, boolean isByCertificate) implements Session {
     private static final String BY_CERTIFICATE = " by certificate";
@@ -20,7 +20,7 @@ record ScheduleOwner(String user, String host, boolean isByCertificate) implemen
                 client.session().isByCertificate());
     }
 
-    /** Reads a {@link #text}; an empty text names no owner. Throws {@link IllegalArgumentException}. */
+    /** Parses a {@link #text}, where an empty one means no owner. Throws {@link IllegalArgumentException}. */
     static Optional<ScheduleOwner> parse(String text) {
         if (text.isBlank()) {
             return Optional.empty();

@@ -13,7 +13,7 @@ import io.gokafka.broker.topic.TopicSetting;
 import java.util.Map;
 import java.util.Optional;
 
-/** Refuses the settings and the changes with which a schedule topic would lose records or cancellations. */
+/** Rejects settings and changes that would make a schedule topic lose records or cancellations. */
 public final class SchedulePart implements MetadataPart {
 
     @Override

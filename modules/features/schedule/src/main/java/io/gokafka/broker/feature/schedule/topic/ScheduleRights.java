@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
-/** Keeps a schedule topic from giving a user a right that the ACLs do not give. Safe for use by several threads. */
+/** Prevents a user from gaining access through a schedule topic that the ACLs do not grant. Thread-safe. */
 public record ScheduleRights(Supplier<ClusterImage> metadata) {
 
     /** Adds the conditions to the kernel's requests. */
@@ -34,7 +34,7 @@ public record ScheduleRights(Supplier<ClusterImage> metadata) {
         rules.addCondition(AlterTopicConfig.class, this::alter);
     }
 
-    /** What the owner needs, at the change and at each delivery. */
+    /** The permissions that the owner needs, both for the change and for each delivery. */
     static List<Right> ofOwner(String topic, String target) {
         return List.of(Right.topic(Operation.READ, topic), Right.topic(Operation.WRITE, target));
     }
@@ -46,7 +46,7 @@ public record ScheduleRights(Supplier<ClusterImage> metadata) {
         Optional<Right> lacking = topic.flatMap(found -> ScheduledRecords.targetOf(found.configs()))
                 .map(target -> Right.topic(Operation.WRITE, target))
                 .filter(right -> !who.has(right));
-        // The kernel refuses a user who may not write to the schedule topic, and does not name the target.
+        // The kernel rejects a user who may not write to the schedule topic, without revealing the target.
         if (lacking.isPresent()
                 && who.has(Right.topic(Operation.WRITE, topic.orElseThrow().name()))
                 && !onlyCancels(request.batch())) {
@@ -83,7 +83,7 @@ public record ScheduleRights(Supplier<ClusterImage> metadata) {
                 request.assignments());
     }
 
-    /** Only a super user names an owner. Other users become the owner by setting the target. */
+    /** Only a super user can name an owner. Other users become the owner by setting the target. */
     private AlterTopicConfig alter(AlterTopicConfig request, Caller who) {
         Optional<String> target = valueOf(ScheduledRecords.TARGET, request);
         boolean namesOwner = request.changes().stream().anyMatch(ScheduleRights::isOfOwner);
@@ -127,7 +127,7 @@ public record ScheduleRights(Supplier<ClusterImage> metadata) {
                 .findFirst();
     }
 
-    /** Checks the client's rights. Empty for a client with all rights. */
+    /** Checks the client's permissions. Empty for a client that has all of them. */
     private static Optional<ScheduleOwner> newOwner(String topic, String target, Caller who) {
         for (Right right : ofOwner(topic, target)) {
             who.needs(right).authorizer().refuseIfOnlyByGroup(who.client(), right, who.kind(), "schedules");

@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules for the records of one batch in a schedule topic.
  *
- * @param now milliseconds since 1970
+ * @param now epoch milliseconds
  * @param timeout how long a check may wait for the schema registry
  */
 public record ScheduleRules(
         TopicPartition partition, int partitionCount, Optional<Target> target, long now, Duration timeout) {
-    /** A later time is a mistake, such as microseconds since 1970. */
+    /** A later time is a mistake, such as epoch microseconds. */
     private static final long MAX_AHEAD_MILLIS = Duration.ofDays(3660).toMillis();
 
-    /** A header takes two bytes in a batch, but some objects when its record is checked or delivered. */
+    /** A header takes two bytes in a batch, but several objects when its record is checked or delivered. */
     private static final int MAX_HEADERS = 1000;
 
     /**
-     * Returns how many of the records are no tombstones.
+     * Returns the number of records that are not tombstones.
      *
-     * @throws RequestException one of {@link Target#REFUSALS} for the first wrong record; another code when the check cannot decide now
+     * @throws RequestException one of {@link Target#REFUSALS} for the first invalid record; another code if the check cannot decide now
      */
     public int check(RawRecords records) {
         int index = 0;
@@ -60,7 +60,8 @@ public record ScheduleRules(
         Record record = raw.decode();
         checkKey(record.key());
         if (raw.isTombstone()) {
-            // Some producers give each record the header. Only a future time asks for what a cancellation does not do.
+            // Some producers add the header to every record. Only a future time asks for something that a cancellation
+            // cannot do.
             if (ScheduleHeaders.isDueAfter(raw, now)) {
                 throw new IllegalArgumentException(
                         "a tombstone cannot be scheduled, because a null value cancels the key's schedule immediately;"

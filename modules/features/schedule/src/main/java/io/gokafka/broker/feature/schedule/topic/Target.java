@@ -13,9 +13,9 @@ import io.gokafka.broker.topic.TopicConfig;
 import java.time.Duration;
 import java.util.Set;
 
-/** The topic that gets the records of a schedule topic, by one image of the metadata. Safe for use by several threads. */
+/** The topic that receives a schedule topic's records, according to one metadata image. Thread-safe. */
 public record Target(ClusterImage.Topic topic, TopicConfig config, AppendCheck checks) {
-    /** The errors by which a topic refuses a record for the record's content. */
+    /** The errors with which a topic rejects a record because of its content. */
     public static final Set<ErrorCode> REFUSALS = Set.of(ErrorCode.INVALID_RECORD, ErrorCode.RECORD_TOO_LARGE);
 
     /** The partition of a {@linkplain ScheduleHeaders#delivered delivered} record. */
@@ -27,9 +27,9 @@ public record Target(ClusterImage.Topic topic, TopicConfig config, AppendCheck c
     }
 
     /**
-     * Returns when the target takes a delivered record. May ask the schema registry.
+     * Checks that the target accepts a delivered record. May query the schema registry.
      *
-     * @throws RequestException one of {@link #REFUSALS}; another code when the check cannot decide now
+     * @throws RequestException one of {@link #REFUSALS}; another code if the check cannot decide now
      */
     public void check(Record record, Duration timeout) {
         if (record.key() == null && config.cleanup().compacts()) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the targets of schedule topics, and says why a topic must not deliver. Safe for use by several threads; nothing waits.
+ * Resolves the targets of schedule topics, and explains why a topic must not deliver. Thread-safe and non-blocking.
  *
- * @param defaults the topic settings of this broker's configuration file
- * @param delivers the broker's setting {@code schedule-delivery}
+ * @param defaults the topic defaults from this broker's configuration file
+ * @param delivers the broker setting {@code schedule-delivery}
  */
 public record Targets(
         Kernel kernel, TopicConfig defaults, AppendCheck checks, AppendGate gate, boolean delivers, Standbys standbys) {

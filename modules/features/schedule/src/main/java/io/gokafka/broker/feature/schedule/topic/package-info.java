@@ -1,4 +1,4 @@
-/** What a schedule topic is: its settings, its rights, and the records that it takes. */
+/** What defines a schedule topic: its settings, its permissions, and the records that it accepts. */
 @NullMarked
 package io.gokafka.broker.feature.schedule.topic;
 

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A schema that a client has sent, after its parsing.
+ * A client's schema, after parsing.
  *
  * @param resolution what the schema was parsed with
- * @param flaw why the schema is no valid new schema, although a registry may hold it already
+ * @param flaw why it is invalid as a new schema, although a registry may already hold it
  * @param resolvedIdentity see {@link io.gokafka.api.schema.ParsedSchema#resolvedIdentity}
- * @param otherForm for a Protobuf schema that nests a message behind a map
- * @param equivalence for each id that was parsed again, whether the id has the candidate's resolved identity
+ * @param otherForm present for a Protobuf schema that nests a message after a map
+ * @param equivalence for each ID that was parsed again, whether it has the candidate's resolved identity
  */
 public record Candidate(
         Resolution resolution,
@@ -26,16 +26,15 @@ public record Candidate(
         Optional<OtherForm> otherForm,
         Map<Integer, Boolean> equivalence) {
     /**
-     * The same Protobuf definitions with the entries of maps declared in the place of {@code map<>}, or the reverse. Only Confluent's Java
-     * client numbers the messages of the two forms differently, and only that client declares entries. So a registration by that client
-     * needs an id of its own form.
+     * The same Protobuf definitions with declared map entries instead of {@code map<>}, or the reverse. Only Confluent's Java client
+     * declares entries, and only it numbers the messages of the two forms differently, so its registrations need an ID for their own form.
      *
      * @param content has the identities of the other form
-     * @param isAccepted whether an id of the other form answers the request
+     * @param isAccepted whether an ID of the other form satisfies the request
      */
     public record OtherForm(SchemaContent content, boolean isAccepted) {}
 
-    /** A look-up cannot add an id, so a look-up accepts the other form. Serializers that register nothing rely on this. */
+    /** A lookup cannot add an ID, so it accepts the other form. Serializers that do not register schemas rely on this. */
     public Candidate forLookUp() {
         return new Candidate(
                 resolution,
@@ -46,19 +45,19 @@ public record Candidate(
                 equivalence);
     }
 
-    /** The other form, if an id of that form answers the request. */
+    /** The other form, if an ID of that form satisfies the request. */
     Optional<SchemaContent> acceptedForm() {
         return otherForm.filter(OtherForm::isAccepted).map(OtherForm::content);
     }
 
-    /** This candidate with the results for more ids. */
+    /** This candidate with the results for more IDs. */
     public Candidate with(Map<Integer, Boolean> more) {
         Map<Integer, Boolean> all = new HashMap<>(equivalence);
         all.putAll(more);
         return new Candidate(resolution, content, flaw, resolvedIdentity, otherForm, all);
     }
 
-    /** Refuses a schema that has a flaw. */
+    /** Rejects a schema that has a flaw. */
     public void checkValid() {
         if (flaw.isPresent()) {
             throw new RequestException(ErrorCode.INVALID_SCHEMA, flaw.get());
@@ -70,7 +69,7 @@ public record Candidate(
         return stored.content().matches(content, resolution.normalize());
     }
 
-    /** Whether a schema is this one, apart from the metadata. To Avro's library, the order of properties makes no difference. */
+    /** Whether a schema equals this one, ignoring metadata. Avro's library ignores the order of properties. */
     boolean isEquivalentTo(StoredSchema stored) {
         return stored.content().matches(content, resolution.normalize() || isAvro())
                 || acceptedForm()
@@ -79,7 +78,7 @@ public record Candidate(
                 || equivalence.getOrDefault(stored.id(), false);
     }
 
-    /** Whether only the resolved identity of a schema can show that it is this one. A generated class of Avro has no references. */
+    /** Whether only a schema's resolved identity can show that it equals this one. Avro's generated classes have no references. */
     boolean needsParsingOf(StoredSchema stored) {
         boolean isWrittenOut = content.referenceIds().isEmpty()
                 && !stored.content().referenceIds().isEmpty()

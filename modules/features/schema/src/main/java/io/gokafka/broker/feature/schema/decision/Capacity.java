@@ -6,13 +6,13 @@ import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.limit.FairShare;
 
 /**
- * The bound of the registry. Each replica has the whole registry in memory.
+ * The registry's size limit. Every replica holds the entire registry in memory.
  *
  * @param maxBytes the setting {@code registry-max-bytes}
- * @param fair divides the bytes among the teams of the subjects
+ * @param fair divides the bytes among the subjects' teams
  */
 public record Capacity(long maxBytes, FairShare fair) {
-    /** For an import, which brings the subjects in another order than their teams have registered them. */
+    /** For an import, whose subjects arrive in a different order than their teams registered them. */
     Capacity undivided() {
         return new Capacity(maxBytes, FairShare.NONE);
     }

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  */
 public record Comparisons(CompatibilityLevel level, List<Step> steps) {
     /**
-     * One comparison with one version.
+     * A comparison with one version.
      *
-     * @param backward whether the new schema reads the version's data, or the other way round
+     * @param backward whether the new schema reads that version's data, or the other way around
      */
     public record Step(int version, StoredSchema schema, boolean backward) {
-        /** Equal for all steps that have the same result, as an id never changes its meaning. */
+        /** Equal for all steps with the same result, since an ID never changes its meaning. */
         public Key key() {
             return new Key(schema.id(), backward);
         }
@@ -30,14 +30,14 @@ public record Comparisons(CompatibilityLevel level, List<Step> steps) {
     /** See {@link Step#key}. */
     public record Key(int id, boolean backward) {}
 
-    /** The comparisons of a registration that have not been passed. */
+    /** The comparisons that a registration has not passed yet. */
     static Comparisons forNextVersion(SchemasState state, String subject, Set<Key> passed) {
         CompatibilityLevel level = SettingsDecisions.inEffect(state, subject).compatibility();
         Stream<SchemaVersion> versions = state.subject(subject).stream().flatMap(each -> each.newestFirst(false));
         return of(state, level, level.isTransitive() ? versions : versions.limit(1), passed);
     }
 
-    /** The comparisons of a check. A schema that the subject has needs none, as its registration succeeds. */
+    /** The comparisons for a check. A schema that the subject already has needs none, because registering it would succeed. */
     public static Comparisons forCheck(SchemasState state, CheckSchema request, Candidate candidate) {
         String subject = request.subject();
         CompatibilityLevel level = SettingsDecisions.inEffect(state, subject).compatibility();

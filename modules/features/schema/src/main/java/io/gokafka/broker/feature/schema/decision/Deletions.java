@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Soft and permanent deletion. A live schema never loses a reference, and a readable id never loses the text of one. */
+/** Soft and permanent deletion. A live schema never loses a reference, and a readable ID never loses the text of one. */
 public final class Deletions {
     private Deletions() {}
 
@@ -42,7 +42,7 @@ public final class Deletions {
                 new DeleteSubject.Result(numbers));
     }
 
-    /** Deletes one version. For a permanent deletion, the latest version is the highest one, also when that is softly deleted. */
+    /** Deletes one version. For a permanent deletion, "latest" means the highest version, even if it is soft-deleted. */
     public static Decision<DeleteSchemaVersion.Result> delete(SchemasState state, DeleteSchemaVersion request) {
         String name = request.subject();
         boolean isLatest = request.version() == SchemaVersion.LATEST;
@@ -62,7 +62,7 @@ public final class Deletions {
                 new DeleteSchemaVersion.Result(version.version()));
     }
 
-    /** Deletes a version that a link has copied, whatever the subject's mode. Does nothing when the version has another id by now. */
+    /** Deletes a version that a link imported, regardless of the subject's mode. Does nothing if the version now has another ID. */
     public static Decision<Boolean> deleteCopy(SchemasState state, SchemaVersion copied, boolean permanent) {
         Optional<SchemaVersion> version = state.subject(copied.subject())
                 .map(subject -> subject.versions().get(copied.version()))
@@ -76,7 +76,7 @@ public final class Deletions {
                 true);
     }
 
-    /** A soft deletion comes first, and a permanent one second. */
+    /** A permanent deletion must follow a soft one. */
     private static void checkOrder(
             boolean isDeleted, boolean permanent, String what, ErrorCode already, ErrorCode notYet) {
         if (isDeleted && !permanent) {
@@ -87,7 +87,7 @@ public final class Deletions {
         }
     }
 
-    /** The message names an id, because the client may lack the right to see the referring subject. */
+    /** The message names an ID, because the client may not be allowed to see the referring subject. */
     private static void checkUnreferenced(
             SchemasState state, SchemaVersion target, boolean permanent, Predicate<SchemaVersion> goesToo) {
         state.referrersOf(target)

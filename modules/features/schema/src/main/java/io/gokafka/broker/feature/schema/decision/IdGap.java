@@ -4,26 +4,26 @@ import io.gokafka.broker.feature.contract.RegistryContent;
 import java.util.OptionalInt;
 
 /**
- * Keeps this registry's new ids away from those of a registry whose records are copied here. So no copied record's id gets another meaning,
- * even if its schema never arrives, and both registries can take new schemas at once. Pure.
+ * Keeps this registry's new IDs away from those of a registry whose records are mirrored here. A mirrored record's ID then never gets
+ * another meaning, even if its schema never arrives, and both registries can accept new schemas at the same time. Pure.
  */
 public final class IdGap {
-    /** No registry gets so many schemas between two imports. */
+    /** More schemas than any registry gets between two imports. */
     public static final int DISTANCE = 50_000;
 
     private static final int JUMP = 2 * DISTANCE;
 
-    /** Two standbys of one primary choose among so many places. */
+    /** The number of ID ranges that standbys of the same primary choose from. */
     private static final int PLACES = 100;
 
     private static final int PLACE_SIZE = 1_000;
 
     private IdGap() {}
 
-    /** The id after which this registry has to go on; empty when its ids are far enough. */
+    /** The ID after which this registry must continue; empty if its IDs are already far enough away. */
     public static OptionalInt lastId(RegistryContent there, int lastIdHere, String clusterId) {
-        // The other registry's counter may have jumped too. To stay above that counter would make two linked registries
-        // climb for ever.
+        // The other registry's counter may have jumped too. Staying above it would make two linked registries leapfrog
+        // forever.
         long highest = there.isComplete()
                 ? there.versions().stream()
                         .mapToInt(entry -> entry.version().id())
@@ -33,7 +33,7 @@ public final class IdGap {
         return lastId(highest, there.lastId(), lastIdHere, clusterId);
     }
 
-    /** The same for one imported id, which is all that is known of the other registry. */
+    /** The last ID after importing a single one, which is all that is known about the other registry. */
     static OptionalInt lastIdAfterImportOf(int id, int lastIdHere, String clusterId) {
         return lastId(id, id, lastIdHere, clusterId);
     }

@@ -5,14 +5,14 @@ import io.gokafka.broker.feature.schema.state.SchemasState;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How metadata counts in look-ups and passes from one version to the next, as in Confluent's registry. */
+/** How metadata affects lookups and is inherited by new versions, as in Confluent's registry. */
 final class MetadataRules {
     /** Confluent's tools put the version's number here, so that an earlier schema can become the latest version again. */
     private static final String VERSION = "confluent:version";
 
     private MetadataRules() {}
 
-    /** Whether a client's metadata finds a version. Serializers send none, and must find their schema. */
+    /** Whether a client's metadata matches a version. Serializers send none, and must still find their schema. */
     static boolean finds(SchemaMetadata sent, SchemaMetadata stored, int version) {
         return sent.isEmpty()
                 || (sent.properties().containsKey(VERSION)

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 
-/** Answers questions from the state. A page is bounded, so a listing holds neither the state's thread nor much memory. */
+/** Read-only queries on the state. Pages are bounded, so a listing ties up neither the state's thread nor much memory. */
 public final class Queries {
     private static final int PAGE_ENTRIES = 2000;
     private static final int PAGE_CHARACTERS = 1 << 20;
@@ -33,7 +33,7 @@ public final class Queries {
         return state.published(key).orElseThrow(() -> unknown(key));
     }
 
-    /** The refusal for an id or a GUID that does not exist. */
+    /** The error for an ID or GUID that does not exist. */
     public static RequestException unknown(SchemaKey key) {
         return new RequestException(ErrorCode.UNKNOWN_SCHEMA, "no schema found with " + key);
     }
@@ -56,7 +56,7 @@ public final class Queries {
                 subject.newestFirst(request.includeDeleted()).toList().reversed());
     }
 
-    /** The references of a schema that is looked up. A missing subject is refused before anything is parsed. */
+    /** Resolves the references of a schema that is being looked up. An unknown subject is rejected before anything is parsed. */
     public static Resolution resolve(SchemasState state, FindSchemaVersion request) {
         var _ = Subjects.require(state, request.subject(), request.includeDeleted());
         return Resolution.of(state, request.subject(), request.schema(), request.normalize());
@@ -71,7 +71,7 @@ public final class Queries {
                         version, state.ids().get(version.id()).definition()));
     }
 
-    /** The schemas of a subject that must be parsed again to tell whether they are the candidate. Empty when a version is known to be it. */
+    /** The subject's schemas that must be parsed again to compare them with the candidate. Empty if a version is already known to match. */
     public static List<StoredSchema> unresolved(
             SchemasState state, String subject, Candidate candidate, boolean includeDeleted) {
         return Subjects.holding(state, subject, candidate, includeDeleted).isPresent()
@@ -88,7 +88,7 @@ public final class Queries {
     /** A version with its schema. */
     public record Held(SchemaVersion version, StoredSchema schema) {}
 
-    /** The versions of a subject that have the type and the references of a schema, the newest first. Softly deleted versions count. */
+    /** The subject's versions with the same type and references as a schema, newest first, including soft-deleted ones. */
     public static List<Held> similar(SchemasState state, String subject, Candidate candidate) {
         return Subjects.require(state, subject, true)
                 .newestFirst(true)

@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides a registration. Parsing and comparing take long, so they run off the state's thread, and the state may change meanwhile. The
- * decision therefore adds a version only when the present state asks for no work that has not been done.
+ * Decides a registration. Parsing and comparing are slow, so they run off the state's thread while the state may change. The decision
+ * therefore only adds a version if the current state requires no further work.
  *
  * @param passed the comparisons that the candidate has passed
- * @param recoveries how often the cluster was recovered
- * @param clusterId chooses where this registry's own ids continue after an import
- * @param now in milliseconds since 1970
- * @param isCopy whether a link imports the version. No mode applies then
+ * @param recoveries how often the cluster has been recovered
+ * @param clusterId determines where this registry's own IDs continue after an import
+ * @param now in epoch milliseconds
+ * @param isCopy whether a link is importing the version, in which case the mode does not apply
  */
 public record Registration(
         RegisterSchema request,
@@ -36,10 +36,10 @@ public record Registration(
         String clusterId,
         long now,
         boolean isCopy) {
-    /** A lost majority may have given out ids that no survivor has heard of, and records may carry these ids. */
+    /** A lost majority may have issued IDs that no survivor knows, and records may carry them. */
     static final int IDS_SKIPPED_BY_RECOVERY = 1_000_000;
 
-    /** What a decision comes to. */
+    /** The result of a decision. */
     public sealed interface Outcome {
         /** The subject has the schema. */
         record Done(RegisterSchema.Result result) implements Outcome {}
@@ -54,7 +54,7 @@ public record Registration(
         record ParseAgain() implements Outcome {}
     }
 
-    /** Decides. */
+    /** Decides the registration against the current state. */
     public Decision<Outcome> decide(SchemasState state) {
         String subject = request.subject();
         if (!Resolution.of(state, subject, request.schema(), request.normalize())
@@ -85,7 +85,7 @@ public record Registration(
         return isCopy || SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
     }
 
-    /** The version that makes this request a repetition. */
+    /** The existing version that makes this request a duplicate. */
     private Optional<SchemaVersion> present(SchemasState state) {
         if (request.id() == 0 && request.version() == 0) {
             return Subjects.holding(state, request.subject(), candidate, false);
@@ -191,7 +191,7 @@ public record Registration(
         return add(state, entry, version, isCopy ? List.of() : gapAfter(state, id));
     }
 
-    /** The other registry goes on assigning the ids after an imported one. A link knows more of that registry, and leaves its own gap. */
+    /** The other registry keeps assigning IDs after an imported one. A link knows more about that registry, and leaves its own gap. */
     private List<SchemaRecord> gapAfter(SchemasState state, int id) {
         return IdGap.lastIdAfterImportOf(id, state.ids().used().lastId(), clusterId).stream()
                 .<SchemaRecord>mapToObj(lastId -> new SchemaRecord.IdsUsed(lastId, 0, 0))
@@ -224,7 +224,7 @@ public record Registration(
         return new RequestException(ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED, message);
     }
 
-    /** Only an administrator, a link or a restore may choose the id. */
+    /** Only an administrator, a link or a restore may choose the ID. */
     private void checkRoom(SchemasState state, long addedBytes) {
         Capacity room = request.id() == 0 ? capacity : capacity.undivided();
         room.check(state, request.subject(), addedBytes);

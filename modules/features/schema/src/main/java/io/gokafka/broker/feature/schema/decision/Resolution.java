@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that the parsing of a schema takes from the state. A parsed schema is valid as long as the state gives an equal resolution.
+ * Everything that parsing a schema needs from the state. A parsed schema stays valid as long as the state yields an equal resolution.
  *
- * @param references with a number instead of {@link SchemaVersion#LATEST}
- * @param ids of the references, in their order
+ * @param references with version numbers in place of {@link SchemaVersion#LATEST}
+ * @param ids the references' IDs, in order
  * @param dependencies the direct and indirect references
- * @param normalize by the request or by the subject's settings
+ * @param normalize whether the request or the subject's settings ask for normalization
  */
 public record Resolution(
         List<SchemaDefinition.Reference> references,
         List<Integer> ids,
         List<SchemaDependency> dependencies,
         boolean normalize) {
-    /** Looks the references up. Softly deleted versions count here, so that a schema which uses one is still found. */
+    /** Looks up the references. Soft-deleted versions count, so that a schema that uses one can still be found. */
     public static Resolution of(SchemasState state, String subject, SchemaDefinition schema, boolean normalize) {
         if (schema.references().size() > SchemaLimits.MAX_REFERENCES) {
             throw invalid("the schema has " + schema.references().size() + " references, but at most "
@@ -71,7 +71,7 @@ public record Resolution(
         return target;
     }
 
-    /** Refuses a new use of a softly deleted version. */
+    /** Rejects a new use of a soft-deleted version. */
     void checkLive(SchemasState state) {
         for (SchemaDefinition.Reference reference : references) {
             SchemaVersion target = Subjects.version(state, reference.subject(), reference.version(), true);

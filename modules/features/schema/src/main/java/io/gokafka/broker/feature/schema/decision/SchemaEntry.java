@@ -16,8 +16,8 @@ import java.util.UUID;
  * The schema that a new version points to.
  *
  * @param schema as it is stored once the records are replayed
- * @param records add the schema or its GUID; empty when the registry has both
- * @param bytes what the records count against the registry's bound
+ * @param records the records that add the schema or its GUID; empty if the registry has both
+ * @param bytes how much the records count against the registry's limit
  */
 record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord> records, long bytes) {
 
@@ -26,9 +26,9 @@ record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord
     }
 
     /**
-     * A schema for an id that has none.
+     * A schema for an unused ID.
      *
-     * @param given the GUID of an import
+     * @param given the GUID from an import
      */
     static SchemaEntry added(SchemasState state, int id, SchemaContent content, Optional<UUID> given) {
         UUID derived = content.derivedGuid();
@@ -47,7 +47,7 @@ record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord
                 StoredSchema.bytesOf(content.definition(), dependencies));
     }
 
-    /** A stored schema that an import brings again. An earlier import may have left the GUID and the metadata out, and both are then added. */
+    /** A stored schema that is imported again. If an earlier import omitted the GUID and metadata, both are added. */
     static SchemaEntry importedAgain(
             SchemasState state, StoredSchema stored, SchemaMetadata metadata, Optional<UUID> given) {
         boolean hasMetadata =
@@ -78,7 +78,7 @@ record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord
         });
     }
 
-    /** The answer to a registration that has this schema as a version. */
+    /** The response to a registration that has this schema as a version. */
     RegisterSchema.Result asResult(String subject, int version, boolean deleted, long registeredAt, boolean created) {
         return new RegisterSchema.Result(
                 new SchemaVersion(subject, version, id, schema.type(), deleted, registeredAt, Optional.of(guid)),

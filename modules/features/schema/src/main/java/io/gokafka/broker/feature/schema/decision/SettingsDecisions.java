@@ -16,11 +16,11 @@ import io.gokafka.broker.state.Decision;
 import java.util.List;
 import java.util.Optional;
 
-/** The settings that are in effect, and their changes. */
+/** Resolves the effective settings, and decides changes to them. */
 public final class SettingsDecisions {
     private SettingsDecisions() {}
 
-    /** A subject's own setting counts, else the registry's, else the default. */
+    /** A subject's own setting applies, or else the registry's, or else the default. */
     public static DescribeSchemaSettings.Result inEffect(SchemasState state, String subject) {
         SchemaSettings own = state.settings(subject);
         SchemaSettings registry = state.settings(SchemaSettings.REGISTRY);
@@ -67,7 +67,7 @@ public final class SettingsDecisions {
         return change(state, subject, after, capacity, new AlterSchemaMode.Result(before));
     }
 
-    /** Gives a subject the settings that a link has read. The whole registry keeps its own mode. */
+    /** Applies the settings that a link has read to a subject. The registry as a whole keeps its own mode. */
     public static Decision<Boolean> copy(SchemasState state, String subject, SchemaSettings there, Capacity capacity) {
         Optional<SchemaMode> mode = subject.equals(SchemaSettings.REGISTRY)
                 ? state.settings(subject).mode()
@@ -99,7 +99,7 @@ public final class SettingsDecisions {
         return SchemaCodec.decision(List.of(new SchemaRecord.SettingsChanged(subject, after)), answer);
     }
 
-    /** Refuses a change in a read-only mode. */
+    /** Rejects a change in a read-only mode. */
     static void checkWritable(SchemasState state, String subject) {
         SchemaMode mode = inEffect(state, subject).mode();
         if (mode == SchemaMode.READONLY || mode == SchemaMode.READONLY_OVERRIDE) {

@@ -13,14 +13,14 @@ import io.gokafka.broker.text.Printable;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Checks the names of subjects, and finds subjects and versions or says why there are none. */
+/** Validates subject names, and looks up subjects and versions with helpful errors. */
 public final class Subjects {
     /** Room for a topic's name and a record's full name. */
     static final int MAX_NAME_LENGTH = 1000;
 
     private Subjects() {}
 
-    /** Refuses a name that no subject may have. */
+    /** Rejects an invalid subject name. */
     public static void checkName(String name) {
         if (!isPlain(name)) {
             throw new RequestException(
@@ -30,7 +30,7 @@ public final class Subjects {
         }
     }
 
-    /** A lone surrogate has no form in UTF-8, so the stored name would differ. */
+    /** An unpaired surrogate has no UTF-8 form, so the stored name would differ. */
     static boolean isPlain(String name) {
         return !name.isEmpty()
                 && name.length() <= MAX_NAME_LENGTH
@@ -81,8 +81,8 @@ public final class Subjects {
     }
 
     /**
-     * The newest version that has the schema. A match of the stored identities comes first, so that a text keeps the id that it has got.
-     * Then a live version comes before a deleted one, an exact match before a normalized one, and equal metadata before other metadata.
+     * The newest version with this schema. A match on the stored identities wins, so that a text keeps its ID. After that, live versions
+     * are preferred to deleted ones, exact matches to normalized ones, and equal metadata to different metadata.
      */
     static Optional<SchemaVersion> holding(
             SchemasState state, String name, Candidate candidate, boolean includeDeleted) {

@@ -1,4 +1,4 @@
-/** What the registry's requests come to, given the state. Pure; runs on the state's thread. */
+/** The registry's decisions, as pure functions of its state. They run on the state's thread. */
 @NullMarked
 package io.gokafka.broker.feature.schema.decision;
 

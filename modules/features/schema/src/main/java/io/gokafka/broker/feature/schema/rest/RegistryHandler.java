@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The handler of {@code registry-addr}: logs the client in, finds the route, and writes refusals as JSON. Safe for use by several threads. */
+/** Serves {@code registry-addr}: authenticates the client, routes the request, and writes errors as JSON. Thread-safe. */
 public final class RegistryHandler implements HttpHandler {
     private final Requests broker;
     private final HttpLogin login;
@@ -20,9 +20,9 @@ public final class RegistryHandler implements HttpHandler {
     private final RouteTable routes = new RouteTable();
 
     /**
-     * Makes the handler.
+     * Creates the handler.
      *
-     * @param broker checks rights, and writes the audit log
+     * @param broker checks permissions and writes the audit log
      */
     public RegistryHandler(Requests broker, HttpLogin login, KnownHosts hosts, RestFormats formats) {
         this.broker = broker;
@@ -48,7 +48,7 @@ public final class RegistryHandler implements HttpHandler {
     public HttpAnswer answer(HttpRequest request) throws InterruptedException {
         try {
             RequestContext client = admit(request);
-            // A URL that ends with a slash gives clients' paths a double slash at the start.
+            // A base URL with a trailing slash makes clients send paths that start with a double slash.
             List<String> path =
                     request.segments().stream().dropWhile(String::isEmpty).toList();
             return routes.find(request, path).answer(new RestCall(request, path, request.parameters(), client, broker));
@@ -59,11 +59,11 @@ public final class RegistryHandler implements HttpHandler {
         }
     }
 
-    /** Any web page can make a browser send requests to a loopback address, and can point its own name there. */
+    /** Any web page can make a browser send requests to a loopback address, and can point its own host name there. */
     private RequestContext admit(HttpRequest request) throws InterruptedException {
         if (request.method().equals("POST") && !request.header("origin").isEmpty() && !isJson(request)) {
-            // A browser sends JSON, PUT and DELETE to another site only after a preflight request, which this port
-            // refuses.
+            // A browser only sends JSON, PUT and DELETE to another site after a preflight request, which this port
+            // rejects.
             throw new RestError(
                     RestError.FORBIDDEN, "requests from a web page must use content type " + RestCall.MEDIA_TYPE);
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of a request's JSON object. A field that is {@code null} counts as missing. */
 record RestBody(Map<?, ? extends @Nullable Object> fields) {
-    /** The schema of a registration, a look-up or a check. */
+    /** The schema of a registration, a lookup or a check. */
     SchemaDefinition schema() {
         refuseUnsupported("ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
         String text = field("schema", String.class, RestError.INVALID_SCHEMA)
@@ -62,7 +62,7 @@ record RestBody(Map<?, ? extends @Nullable Object> fields) {
         return values.stream().map(RestBody::scalar).toList();
     }
 
-    /** Confluent's registry takes a number or a boolean for its text. */
+    /** Confluent's registry accepts a number or a boolean in place of a string. */
     private static String scalar(@Nullable Object value) {
         if (value == null || value instanceof Map || value instanceof List) {
             throw new RestError(RestError.INVALID_SCHEMA, "property values and tags in 'metadata' must be strings");
@@ -90,7 +90,7 @@ record RestBody(Map<?, ? extends @Nullable Object> fields) {
                 number("version", RestError.INVALID_SCHEMA).orElseThrow(incomplete));
     }
 
-    /** The id or the version of an import. Clients write "none" as 0 or -1. */
+    /** The ID or version of an import. Clients send 0 or -1 for none. */
     int chosenNumber(String name, int errorCode) {
         return Math.max(0, number(name, errorCode).orElse(0));
     }
@@ -126,7 +126,7 @@ record RestBody(Map<?, ? extends @Nullable Object> fields) {
         return Optional.ofNullable(value).map(type::cast);
     }
 
-    /** A rule may demand that a field is encrypted. To drop such a rule in silence would be worse than to refuse it. */
+    /** A rule may require a field to be encrypted, so silently dropping it would be worse than rejecting it. */
     void refuseUnsupported(String... names) {
         for (String name : names) {
             if (!isEmpty(fields.get(name))) {

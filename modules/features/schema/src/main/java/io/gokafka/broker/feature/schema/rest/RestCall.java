@@ -22,10 +22,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
- * One request to the REST API, after its login. For one thread.
+ * One authenticated request to the REST API. Single-threaded.
  *
- * @param path the decoded parts of the path
- * @param parameters of the query; the routes ignore those that they do not know
+ * @param path the decoded path segments
+ * @param parameters the query parameters. Routes ignore those that they do not know
  */
 record RestCall(
         HttpRequest http, List<String> path, Map<String, String> parameters, RequestContext client, Requests broker) {
@@ -37,7 +37,7 @@ record RestCall(
     /** What newer clients use as a prefix for the subjects of all contexts. */
     private static final String ALL_CONTEXTS = ":*:";
 
-    /** Sends a request to the broker, which checks the client's rights, and waits for the answer. */
+    /** Sends a request to the broker, which checks the client's permissions, and waits for the response. */
     <R extends Response> R ask(Request<R> request) throws InterruptedException {
         CompletableFuture<R> answer = broker.submit(request, client);
         try {
@@ -49,7 +49,7 @@ record RestCall(
         }
     }
 
-    /** The subject at a place of the path; the whole registry when the path ends before. */
+    /** The subject in a path segment, or the whole registry if the path is shorter. */
     String subject(int index) {
         return index < path.size() ? withoutContext(path.get(index)) : SchemaSettings.REGISTRY;
     }
@@ -92,7 +92,7 @@ record RestCall(
                         "no schema found with GUID '" + Printable.text(text) + "'; the GUID must be a UUID"));
     }
 
-    /** Confluent's registry also takes a GUID without hyphens. */
+    /** Confluent's registry also accepts a GUID without hyphens. */
     static Optional<UUID> guid(String text) {
         String digits = text.replace("-", "");
         return digits.length() == 32 && digits.chars().allMatch(HexFormat::isHexDigit)
@@ -106,7 +106,7 @@ record RestCall(
         return Boolean.parseBoolean(parameters.get(name));
     }
 
-    /** Whether softly deleted entries are listed, alone or with the others. */
+    /** Whether soft-deleted entries are listed, alone or with the others. */
     boolean includesDeleted() {
         return flag("deleted") || flag("deletedOnly");
     }
@@ -120,7 +120,7 @@ record RestCall(
         return Math.max(0, numberParameter("offset", 0));
     }
 
-    /** A negative limit is none. */
+    /** A negative limit means unlimited. */
     long limit() {
         int limit = numberParameter("limit", -1);
         return limit < 0 ? Integer.MAX_VALUE : limit;
@@ -150,7 +150,7 @@ record RestCall(
         return new RestBody(http.peer().compute(() -> JsonBody.parse(bytes)));
     }
 
-    /** An answer whose size does not depend on the number of subjects. */
+    /** A response whose size does not depend on the number of subjects. */
     static HttpAnswer json(Object value) {
         return HttpAnswer.of(HttpAnswer.OK, MEDIA_TYPE, Json.of(value).stripTrailing());
     }

@@ -8,7 +8,7 @@ import io.gokafka.broker.http.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A refusal in the form of Confluent's API. The status is the first three digits of the code. */
+/** An error in the format of Confluent's API. The HTTP status is the first three digits of the code. */
 final class RestError extends RuntimeException {
     static final int NO_ROUTE = 404;
     static final int WRONG_METHOD = 405;
@@ -33,7 +33,7 @@ final class RestError extends RuntimeException {
         this.code = code;
     }
 
-    /** Clients try again after the statuses 429 and 500 to 504, and after no other. */
+    /** Clients only retry on status 429 and 500 to 504. */
     static RestError of(RequestException refused) {
         int code = switch (refused.code()) {
             case UNAUTHENTICATED, SESSION_ENDED -> 40101;

@@ -4,7 +4,7 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.RequestContext;
 import java.util.List;
 
-/** What the REST API needs of the schema formats. Safe for use by several threads; blocks; throws {@code RequestException}. */
+/** What the REST API needs from the schema formats. Thread-safe; blocks; throws {@code RequestException}. */
 public interface RestFormats {
     /** The names of the formats. */
     List<String> types(RequestContext client);
@@ -12,9 +12,9 @@ public interface RestFormats {
     /** The text of a schema for {@code format=serialized}. */
     String serialized(DescribeSchema.Result schema, RequestContext client);
 
-    /** The text of a schema in a spelling that Confluent's clients parse. */
+    /** A schema's text in a form that Confluent's clients can parse. */
     String portable(DescribeSchema.Result schema, RequestContext client);
 
-    /** The text of a Protobuf schema with {@code map<>} in the place of each declared entry. */
+    /** A Protobuf schema's text with each declared map entry replaced by {@code map<>}. */
     String withMaps(DescribeSchema.Result schema, RequestContext client);
 }

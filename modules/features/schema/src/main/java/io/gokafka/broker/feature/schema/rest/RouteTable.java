@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /** Finds the route of a request. Filled by one thread, then read by any. */
 final class RouteTable {
-    /** Answers the requests of one route. */
+    /** Handles the requests for one route. */
     interface Route {
         HttpAnswer answer(RestCall call) throws InterruptedException;
     }
@@ -26,13 +26,13 @@ final class RouteTable {
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /** Adds a route such as {@code GET /mode/*}. A star stands for one part of the path. */
+    /** Adds a route such as {@code GET /mode/*}, where a star matches one path segment. */
     void add(String methodAndPath, Route route) {
         List<String> parts = List.of(methodAndPath.split(" /|/", 0));
         entries.add(new Entry(parts.getFirst(), parts.subList(1, parts.size()), route));
     }
 
-    /** New serializers ask for {@code /associations} first, and go on after a 404 with a JSON body. */
+    /** Newer serializers request {@code /associations} first, and continue after a 404 with a JSON body. */
     Route find(HttpRequest request, List<String> path) {
         String method = request.isGet() ? "GET" : request.method();
         List<Entry> matching =

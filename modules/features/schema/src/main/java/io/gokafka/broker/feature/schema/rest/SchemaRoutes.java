@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The routes below {@code /schemas}, and those that tools use to recognize a registry. */
 record SchemaRoutes(SchemaViews views) {
-    /** Half of what one user's answers may hold on the port, as escapes make the texts longer. */
+    /** Half of what one user's responses may hold on the port, since escaping makes the texts longer. */
     private static final int MAX_LISTED_CHARACTERS = 16 << 20;
 
     void addTo(RouteTable routes) {

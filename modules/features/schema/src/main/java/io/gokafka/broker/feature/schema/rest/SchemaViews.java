@@ -13,7 +13,7 @@ import java.util.UUID;
 
 /** Schemas and versions as the JSON objects of Confluent's API. */
 record SchemaViews(RestFormats formats) {
-    /** The fields of a schema. Clients take a missing {@code schemaType} for Avro, and some old ones refuse the field. */
+    /** A schema's fields. Clients treat a missing {@code schemaType} as Avro, and some old ones reject the field. */
     static Map<String, Object> of(SchemaDefinition schema, Optional<UUID> guid) {
         Map<String, Object> fields = new LinkedHashMap<>();
         guid.ifPresent(value -> fields.put("guid", value.toString()));
@@ -74,7 +74,7 @@ record SchemaViews(RestFormats formats) {
                 : portable(call, stored);
     }
 
-    /** The same for an answer that lacks the schema's dependencies. */
+    /** Formats a schema from a response that lacks its dependencies. */
     SchemaDefinition formatted(RestCall call, SchemaVersion version, SchemaDefinition schema)
             throws InterruptedException {
         return isSerialized(call, schema) || needsMaps(call, schema)
@@ -100,7 +100,7 @@ record SchemaViews(RestFormats formats) {
                 && "serialized".equalsIgnoreCase(call.parameters().get("format"));
     }
 
-    /** The parser of Confluent's Go client refuses a declared entry. That client numbers the messages of both forms alike. */
+    /** The parser of Confluent's Go client rejects a declared map entry. That client numbers the messages of both forms alike. */
     private static boolean needsMaps(RestCall call, SchemaDefinition schema) {
         return call.http().header("confluent-client-version").startsWith("go/")
                 && schema.type().equals(SchemaDefinition.PROTOBUF)

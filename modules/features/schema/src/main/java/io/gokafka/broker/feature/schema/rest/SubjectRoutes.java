@@ -90,8 +90,8 @@ record SubjectRoutes(SchemaViews views) {
     }
 
     /**
-     * The answer has no text. Clients keep a text of this answer in place of their own, and a client that has sent a serialized Protobuf
-     * schema could not read the stored one.
+     * The response omits the text. Clients would replace their own with it, and one that sent a serialized Protobuf schema could not read
+     * the stored form.
      */
     private static HttpAnswer register(RestCall call) throws InterruptedException {
         RestBody body = call.body();
@@ -116,7 +116,7 @@ record SubjectRoutes(SchemaViews views) {
         return RestCall.json(SchemaViews.of(found.version(), views.formatted(call, found.version(), found.schema())));
     }
 
-    /** For the serializers' setting {@code use.latest.with.metadata}. The first request refuses a subject that is missing or denied. */
+    /** For the serializer setting {@code use.latest.with.metadata}. The first request rejects a missing or denied subject. */
     private HttpAnswer latestWithMetadata(RestCall call) throws InterruptedException {
         List<String> keys = call.http().parameterValues("key");
         List<String> values = call.http().parameterValues("value");

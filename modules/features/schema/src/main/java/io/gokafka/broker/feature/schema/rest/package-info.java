@@ -1,4 +1,7 @@
-/** Confluent's REST API at {@code registry-addr}. Each route sends the registry's requests, so rights and rules are not repeated here. */
+/**
+ * Confluent's REST API at {@code registry-addr}. Each route sends ordinary registry requests, so permissions and rules are not duplicated
+ * here.
+ */
 @NullMarked
 package io.gokafka.broker.feature.schema.rest;
 

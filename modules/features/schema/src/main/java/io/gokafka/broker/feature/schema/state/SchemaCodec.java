@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The bytes of the registry's records. A record's key is the name of its kind. What a released kind stands for never changes: another
- * layout needs another name, and a new feature level.
+ * Encodes the registry's records. A record's key is the name of its kind. The meaning of a released kind never changes, so a new layout
+ * needs a new name and a new feature level.
  */
 public final class SchemaCodec {
     private static final String SCHEMA_ADDED = "schema-added";
@@ -127,7 +127,7 @@ public final class SchemaCodec {
         out.texts(metadata.sensitive());
     }
 
-    /** Throws a {@link RuntimeException} when the bytes are no record of this kind. */
+    /** Throws a {@link RuntimeException} if the bytes are not a valid record of this kind. */
     static SchemaRecord read(String kind, byte[] fields) {
         ByteReader in = new ByteReader(fields);
         SchemaRecord record = switch (kind) {

@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * A parsed schema, as far as the registry stores it.
+ * The parts of a parsed schema that the registry stores.
  *
- * @param definition with the text that the format prints, and with numbers for the versions of all references
- * @param identity equal for all spellings of the text
+ * @param definition with the text as the format prints it, and explicit version numbers in all references
+ * @param identity equal for all equivalent spellings of the text
  * @param normalizedIdentity the identity of the normalized text
- * @param referenceIds the ids of the definition's references, in their order
+ * @param referenceIds the IDs of the definition's references, in order
  */
 public record SchemaContent(
         SchemaDefinition definition, String identity, String normalizedIdentity, List<Integer> referenceIds) {
@@ -40,12 +40,12 @@ public record SchemaContent(
         return definition.derivedGuid(referenceIds);
     }
 
-    /** A digest of what an id stands for. The order of the references does not count. Digests are stored, so this never changes. */
+    /** A digest of what an ID stands for, ignoring the order of the references. Digests are stored, so this must never change. */
     public String meaning() {
         ByteWriter all = new ByteWriter().text(definition.type()).text(identity);
         referencesByName().forEach((name, target) -> all.text(name).text(target));
         if (!metadata().isEmpty()) {
-            SchemaCodec.write(metadata(), all.text("")); // no reference has the empty name
+            SchemaCodec.write(metadata(), all.text("")); // no reference has an empty name
         }
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(all.toBytes()));

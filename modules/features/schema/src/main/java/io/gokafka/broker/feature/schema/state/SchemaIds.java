@@ -17,20 +17,20 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What each id and each GUID means or has meant. For the state's thread. */
+/** What each ID and each GUID means or has meant. Confined to the state's thread. */
 public final class SchemaIds {
-    /** Beyond this, the lowest retired ids are forgotten. Replicas must agree on the number, so another one needs a new feature level. */
+    /** Beyond this, the lowest retired IDs are forgotten. Replicas must agree on the number, so changing it needs a new feature level. */
     private static final int MAX_RETIRED = 50_000;
 
-    /** In the order of their creation, so a schema comes after its references. */
+    /** In creation order, so a schema comes after its references. */
     private final Map<Integer, StoredSchema> schemas = new LinkedHashMap<>();
 
-    /** An import can give one meaning several ids. */
+    /** An import can give one meaning several IDs. */
     private final Map<String, NavigableSet<Integer>> byMeaning = new HashMap<>();
 
     private final NavigableMap<Integer, String> retired = new TreeMap<>();
 
-    /** The ids of each GUID, also the retired ids of a stored GUID. An import can give one GUID several ids. */
+    /** The IDs of each GUID, also the retired IDs of a stored GUID. An import can give one GUID several IDs. */
     private final Map<UUID, NavigableSet<Integer>> byGuid = new HashMap<>();
 
     /** A derived GUID needs no entry, as no other schema derives the same GUID. */
@@ -40,33 +40,33 @@ public final class SchemaIds {
 
     SchemaIds() {}
 
-    /** The schema of an id. */
+    /** The schema of an ID. */
     public Optional<StoredSchema> find(int id) {
         return Optional.ofNullable(schemas.get(id));
     }
 
-    /** The schema of an id that a version or a reference names. */
+    /** The schema of an ID that a version or a reference names. */
     public StoredSchema get(int id) {
         return find(id).orElseThrow(() -> new IllegalStateException("schema " + id + " is missing from the registry"));
     }
 
-    /** The lowest id that has this {@linkplain SchemaContent#meaning meaning}. */
+    /** The lowest ID with this {@linkplain SchemaContent#meaning meaning}. */
     public Optional<StoredSchema> withMeaning(String meaning) {
         return Optional.ofNullable(byMeaning.get(meaning)).map(ids -> get(ids.first()));
     }
 
-    /** Whether an id that has no schema can get this meaning: the id is known never to have had another one. */
+    /** Whether an unused ID can take this meaning, because it is known never to have had another. */
     public boolean mayMean(int id, String meaning) {
         String before = retired.get(id);
         return before == null ? id > used.forgottenUpTo() : before.equals(meaning);
     }
 
-    /** The schemas that have a GUID, the lowest id first. */
+    /** The schemas with a GUID, lowest ID first. */
     public List<StoredSchema> withGuid(UUID guid) {
         return idsOf(guid).flatMap(id -> find(id).stream()).toList();
     }
 
-    /** An id with which a GUID means or has meant another schema than this one. */
+    /** An ID under which a GUID refers, or once referred, to a different schema. */
     public Optional<Integer> otherUseOf(UUID guid, SchemaContent content) {
         return idsOf(guid)
                 .filter(id -> !find(id).map(stored -> stored.content().matches(content, true)
@@ -85,7 +85,7 @@ public final class SchemaIds {
         return used;
     }
 
-    /** The direct and indirect references of a schema. Of several references with one name, the first counts. */
+    /** A schema's direct and indirect references. If several have the same name, the first wins. */
     public List<SchemaDependency> dependencies(List<SchemaDefinition.Reference> references, List<Integer> ids) {
         Map<String, SchemaDependency> byName = new LinkedHashMap<>();
         for (int i = 0; i < references.size(); i++) {
@@ -122,7 +122,7 @@ public final class SchemaIds {
         return schema;
     }
 
-    /** The schema keeps its place among the schemas. */
+    /** The schema keeps its position in the order. */
     StoredSchema importGuid(int id, UUID guid, SchemaMetadata metadata) {
         StoredSchema before = get(id);
         if (before.storedGuid().isPresent()) {

@@ -6,44 +6,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A change of the registry. A snapshot is a list of the same records. {@link SchemaCodec} has their bytes. */
+/** A change to the registry. A snapshot is a list of the same records. {@link SchemaCodec} defines the format. */
 public sealed interface SchemaRecord {
     /**
-     * An id gets its meaning. A version with the id follows in the same batch.
+     * Gives an ID its meaning. A version with the ID follows in the same batch.
      *
-     * @param guid empty for the derived GUID of a schema without metadata, which needs no feature level
+     * @param guid empty for the derived GUID of a schema without metadata
      */
     record SchemaAdded(int id, SchemaContent content, Optional<UUID> guid) implements SchemaRecord {}
 
-    /** An import brings the GUID and the metadata of a schema that was added without both. The derived GUID stays valid. */
+    /** Adds an imported GUID and metadata to a schema that has neither. The derived GUID stays valid. */
     record GuidImported(int id, UUID guid, SchemaMetadata metadata) implements SchemaRecord {}
 
-    /** In a snapshot, behind {@link IdRetired}: the stored GUID of that id. */
+    /** In a snapshot, after {@link IdRetired}: that ID's stored GUID. */
     record GuidRetired(int id, UUID guid) implements SchemaRecord {}
 
     /**
-     * A subject gets a version.
+     * Adds a version to a subject.
      *
-     * @param registeredAt in milliseconds since 1970
+     * @param registeredAt in epoch milliseconds
      */
     record VersionAdded(String subject, int version, int id, long registeredAt) implements SchemaRecord {}
 
-    /** Versions are deleted. A schema goes with the permanent deletion of its last version. */
+    /** Deletes versions. A schema is removed when its last version is permanently deleted. */
     record VersionsDeleted(String subject, List<Integer> versions, boolean permanent) implements SchemaRecord {}
 
-    /** A subject, or the registry, has these settings from now on. */
+    /** Replaces the settings of a subject or of the registry. */
     record SettingsChanged(String subject, SchemaSettings settings) implements SchemaRecord {}
 
     /**
-     * The counters of ids move on.
+     * Advances the ID counters.
      *
-     * @param lastId new ids are higher
-     * @param recoveries for how many recoveries of the cluster ids were skipped
-     * @param forgottenUpTo a missing id up to this one may have had a meaning
+     * @param lastId new IDs are higher than this
+     * @param recoveries the number of cluster recoveries for which IDs have been skipped
+     * @param forgottenUpTo a missing ID up to this one may once have had a meaning
      */
     record IdsUsed(int lastId, int recoveries, int forgottenUpTo) implements SchemaRecord {}
 
-    /** In a snapshot: the meaning of an id whose schema was deleted permanently. */
+    /** In a snapshot: the meaning of an ID whose schema was deleted permanently. */
     record IdRetired(int id, String meaning) implements SchemaRecord {}
 
     /** In a snapshot: new versions of the subject are higher than this one, which may be gone. */

@@ -31,15 +31,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The schemas, subjects and settings of the registry.
+ * The registry's schemas, subjects and settings.
  *
- * <p>Threading: for the thread of its state machine. {@link #published} is for any thread.
+ * <p>Threading: confined to its state machine's thread, except for {@link #published}.
  */
 public final class SchemasState implements ReplicatedState {
     /** The internal topic. It has one partition. */
     public static final String TOPIC = "__schemas";
 
-    /** What a registry holds, softly deleted subjects and versions included. {@code schemas} counts the ids. */
+    /** What a registry holds, soft-deleted subjects and versions included. {@code schemas} counts the IDs. */
     public record Stats(int subjects, int versions, int schemas, long bytes) {}
 
     private record VersionKey(String subject, int version) {}
@@ -57,38 +57,38 @@ public final class SchemasState implements ReplicatedState {
     private int versionCount;
     private long bytes;
 
-    /** The schemas by id. */
+    /** The schemas by ID. */
     public SchemaIds ids() {
         return ids;
     }
 
-    /** The subjects by name, also those whose versions are all softly deleted. */
+    /** The subjects by name, including those whose versions are all soft-deleted. */
     public NavigableMap<String, Subject> subjects() {
         return Collections.unmodifiableNavigableMap(subjects);
     }
 
-    /** A subject, also one whose versions are all softly deleted. */
+    /** A subject, even if all its versions are soft-deleted. */
     public Optional<Subject> subject(String name) {
         return Optional.ofNullable(subjects.get(name));
     }
 
-    /** What is set for this very subject, or for {@link SchemaSettings#REGISTRY}. */
+    /** The explicit settings of this subject, or of {@link SchemaSettings#REGISTRY}. */
     public SchemaSettings settings(String subject) {
         return settings.getOrDefault(subject, SchemaSettings.NONE);
     }
 
-    /** All that is set, by subject. */
+    /** All explicit settings, by subject. */
     public Map<String, SchemaSettings> allSettings() {
         return Collections.unmodifiableMap(settings);
     }
 
-    /** The versions that have an id, also softly deleted ones. */
+    /** The versions with an ID, including soft-deleted ones. */
     public Collection<SchemaVersion> versionsOf(int id) {
         return Collections.unmodifiableCollection(
                 versionsById.getOrDefault(id, Map.of()).values());
     }
 
-    /** The versions whose schemas reference a version, also softly deleted ones. */
+    /** The versions whose schemas reference a version, including soft-deleted ones. */
     public Stream<SchemaVersion> referrersOf(SchemaVersion target) {
         return referrers.getOrDefault(keyOf(target), Set.of()).stream().flatMap(id -> versionsOf(id).stream());
     }
@@ -98,12 +98,12 @@ public final class SchemasState implements ReplicatedState {
         return new Stats(subjects.size(), versionCount, ids.count(), bytes);
     }
 
-    /** The bytes of {@link #stats}, by team. A schema of several subjects counts for the first of those subjects by name. */
+    /** The bytes in {@link #stats}, by team. A schema shared by several subjects counts for the first by name. */
     public Use use() {
         return Use.of(bytes, bytesBySubject::byTeam);
     }
 
-    /** A schema as of the last {@link #publish}. For any thread; never waits. */
+    /** A schema as of the last {@link #publish}. Thread-safe; never waits. */
     public Optional<DescribeSchema.Result> published(SchemaKey key) {
         if (key.guid().isEmpty()) {
             return Optional.ofNullable(published.get(key.id()));
@@ -115,7 +115,9 @@ public final class SchemasState implements ReplicatedState {
                                 .toList()));
     }
 
-    /** Shows the replayed changes to {@link #published}. An id with many versions is copied once here, and not for each record. */
+    /**
+     * Makes the replayed changes visible to {@link #published}. An ID with many versions is copied once here instead of for each record.
+     */
     public void publish() {
         for (int id : unpublished) {
             ids.find(id)
@@ -207,7 +209,7 @@ public final class SchemasState implements ReplicatedState {
         bytesBySubject.add(subject, added);
     }
 
-    /** Moves a schema's bytes to the subject that is its first subject now. */
+    /** Moves a schema's bytes to whichever subject is now its first. */
     private void recount(StoredSchema schema, Optional<String> firstBefore) {
         Optional<String> first = firstSubjectOf(schema.id());
         if (!first.equals(firstBefore)) {
@@ -284,7 +286,7 @@ public final class SchemasState implements ReplicatedState {
 
     @Override
     public byte[] image() {
-        // Two passes, because one growing buffer would take up to three times the size of the image.
+        // Two passes, because one growing buffer would take up to three times the snapshot's size.
         byte[] end = new ByteWriter().text("").toBytes();
         AtomicInteger size = new AtomicInteger(end.length);
         describe(record -> size.addAndGet(inImage(record).length));

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A schema with its id. Immutable.
+ * A schema with its ID. Immutable.
  *
  * @param meaning see {@link SchemaContent#meaning}
  * @param dependencies the direct and indirect references; each schema follows its own references
@@ -25,7 +25,7 @@ public record StoredSchema(
         List<SchemaDependency> dependencies,
         Optional<UUID> derivedGuid,
         Optional<UUID> storedGuid) {
-    /** What the objects around a schema or a version take in memory, roughly. */
+    /** The approximate object overhead of a schema or version. */
     private static final int OVERHEAD_BYTES = 256;
 
     private static final int POINTER_BYTES = 8;
@@ -40,7 +40,7 @@ public record StoredSchema(
         return content.definition();
     }
 
-    /** The GUID that answers show. */
+    /** The GUID that responses show. */
     public UUID guid() {
         return storedGuid.or(() -> derivedGuid).orElseThrow();
     }
@@ -62,12 +62,12 @@ public record StoredSchema(
                 storedGuid.isPresent() ? storedGuid : derivedGuid);
     }
 
-    /** What metadata counts against {@code registry-max-bytes}. */
+    /** How much metadata counts against {@code registry-max-bytes}. */
     public static long bytesOf(SchemaMetadata metadata) {
         return metadata.texts().mapToLong(text -> TEXT_BYTES + utf8Length(text)).sum();
     }
 
-    /** What a schema counts against {@code registry-max-bytes}. */
+    /** How much a schema counts against {@code registry-max-bytes}. */
     public static long bytesOf(SchemaDefinition definition, int dependencies) {
         return OVERHEAD_BYTES
                 + utf8Length(definition.text())
@@ -78,7 +78,7 @@ public record StoredSchema(
                 + (long) POINTER_BYTES * dependencies;
     }
 
-    /** What a version or the settings of a subject count against {@code registry-max-bytes}. */
+    /** How much a version or a subject's settings count against {@code registry-max-bytes}. */
     public static long bytesOf(String subject) {
         return OVERHEAD_BYTES + utf8Length(subject);
     }

@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The versions of one subject, also the softly deleted ones. A subject has one version at least. For the state's thread. */
+/** A subject's versions, including soft-deleted ones. There is always at least one. Confined to the state's thread. */
 public final class Subject {
     private final NavigableMap<Integer, SchemaVersion> versions = new TreeMap<>();
     private int liveCount;
@@ -19,7 +19,7 @@ public final class Subject {
         return Collections.unmodifiableNavigableMap(versions);
     }
 
-    /** The versions, the newest first. */
+    /** The versions, newest first. */
     public Stream<SchemaVersion> newestFirst(boolean includeDeleted) {
         return versions.descendingMap().values().stream().filter(each -> includeDeleted || !each.deleted());
     }
@@ -29,12 +29,12 @@ public final class Subject {
         return includeDeleted ? versions.size() : liveCount;
     }
 
-    /** The highest version that is not deleted. When all versions are deleted, the highest of these. */
+    /** The highest version that is not deleted or, if all are, the highest deleted one. */
     public SchemaVersion latest() {
         return newestFirst(liveCount == 0).findFirst().orElseThrow();
     }
 
-    /** The highest number that a version has had. */
+    /** The highest version number ever used. */
     public int lastVersion() {
         return lastVersion;
     }
