@@ -52,8 +52,8 @@ final class Releases implements AutoCloseable {
      */
     boolean isConfirmed(PartitionKey key) {
         try {
-            PartitionLeaders.Answers answers = leaders.ask(List.of(key), self, true);
-            DescribeLeaders.Leader leader = answers.leaders().get(key);
+            DescribeLeaders.Leader leader =
+                    leaders.ask(List.of(key), self, true).get(key);
             return leader != null && !leader.needsReplica();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -62,7 +62,7 @@ final class Releases implements AutoCloseable {
     }
 
     private void pass() throws InterruptedException {
-        leaders.ask(List.copyOf(leaving), self, false).leaders().forEach((key, leader) -> {
+        leaders.ask(List.copyOf(leaving), self, false).forEach((key, leader) -> {
             if (!leader.needsReplica() && leaving.contains(key)) {
                 released.add(key);
                 onRelease.accept(key);

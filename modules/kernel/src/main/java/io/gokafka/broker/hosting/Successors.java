@@ -65,8 +65,8 @@ final class Successors implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!keys.isEmpty()) {
-            PartitionLeaders.Answers answers = leaders.ask(keys, self, confirmed);
-            keys.forEach(key -> note(key, answers.leaders().containsKey(key)));
+            Set<PartitionKey> answered = leaders.ask(keys, self, confirmed).keySet();
+            keys.forEach(key -> note(key, answered.contains(key)));
         }
     }
 

@@ -15,6 +15,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,15 +132,12 @@ public final class Peers {
     }
 
     /** See {@link PartitionLeaders#ask}. */
-    public PartitionLeaders.Answers askLeaders(
-            Collection<ClusterImage.PartitionKey> partitions, BrokerId replica, boolean confirmed)
-            throws InterruptedException {
-        PartitionLeaders.Answers answers =
-                new PartitionLeaders.Answers(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
-        Map<ClusterImage.PartitionKey, ClusterImage.Leader> leaders =
-                image.get().leaders();
+    public Map<PartitionKey, DescribeLeaders.Leader> askLeaders(
+            Collection<PartitionKey> partitions, BrokerId replica, boolean confirmed) throws InterruptedException {
+        Map<PartitionKey, DescribeLeaders.Leader> answers = new ConcurrentHashMap<>();
+        Map<PartitionKey, ClusterImage.Leader> leaders = image.get().leaders();
         Map<BrokerId, List<DescribeLeaders.Partition>> byLeader = new TreeMap<>();
-        for (ClusterImage.PartitionKey key : partitions) {
+        for (PartitionKey key : partitions) {
             Optional.ofNullable(leaders.get(key))
                     .ifPresent(leader -> byLeader.computeIfAbsent(leader.broker(), _ -> new ArrayList<>())
                             .add(new DescribeLeaders.Partition(key.topic(), key.partition())));
@@ -153,11 +151,12 @@ public final class Peers {
         return answers;
     }
 
-    private void askLeader(BrokerId leader, DescribeLeaders question, PartitionLeaders.Answers answers) {
+    private void askLeader(
+            BrokerId leader, DescribeLeaders question, Map<PartitionKey, DescribeLeaders.Leader> answers) {
         try {
             ask(leader, question, LEADERS_TIMEOUT)
                     .leaders()
-                    .forEach(answer -> answers.leaders().put(key(answer.partition()), answer));
+                    .forEach(answer -> answers.put(key(answer.partition()), answer));
         } catch (RequestException e) {
             // Its partitions stay unconfirmed, and the caller asks again.
         } catch (InterruptedException _) {
@@ -165,8 +164,8 @@ public final class Peers {
         }
     }
 
-    private static ClusterImage.PartitionKey key(DescribeLeaders.Partition partition) {
-        return new ClusterImage.PartitionKey(partition.topicId(), partition.partition());
+    private static PartitionKey key(DescribeLeaders.Partition partition) {
+        return new PartitionKey(partition.topicId(), partition.partition());
     }
 
     /** A member's disk usage and log sizes. */

@@ -5,7 +5,6 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
-import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.peer.Peers;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +67,8 @@ final class Majorities {
 
     private void removeProven(Map<PartitionKey, TopicPartition> partitions, BrokerId broker)
             throws InterruptedException {
-        PartitionLeaders.Answers answers = peers.askLeaders(partitions.keySet(), broker, true);
-        partitions.keySet().removeAll(answers.leaders().keySet());
+        partitions
+                .keySet()
+                .removeAll(peers.askLeaders(partitions.keySet(), broker, true).keySet());
     }
 }

@@ -6,11 +6,13 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
@@ -41,6 +43,7 @@ import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.control.BrokerRemoval;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
@@ -66,6 +69,8 @@ import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +107,8 @@ public final class BrokerWorld implements AutoCloseable {
             "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
 
-    /** What the leaders of other brokers answer. At first they are of an earlier version. */
-    public volatile PartitionLeaders leaders = (keys, _, _) -> new PartitionLeaders.Answers(Map.of(), Set.copyOf(keys));
+    /** What the leaders of other brokers answer. At first they need a replica until its fake group makes it a learner. */
+    public volatile PartitionLeaders leaders = (keys, _, _) -> asGroupsSay(keys);
 
     /** What the broker's parts run on; a test may look into them. */
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
@@ -256,6 +261,21 @@ public final class BrokerWorld implements AutoCloseable {
                 reports);
         host = newHost();
         router.open(kernel.failures());
+    }
+
+    private Map<PartitionKey, DescribeLeaders.Leader> asGroupsSay(Collection<PartitionKey> keys) {
+        Map<PartitionKey, DescribeLeaders.Leader> answers = new HashMap<>();
+        for (PartitionKey key : keys) {
+            boolean isNeeded = metadata.image()
+                    .topic(key.topic())
+                    .filter(topic -> !topic.replicas(key.partition()).contains(SELF))
+                    .map(topic -> consensus.group(ClusterImage.logId(topic, key.partition())))
+                    .filter(group -> group.status().role() instanceof Role.Learner)
+                    .isEmpty();
+            DescribeLeaders.Partition partition = new DescribeLeaders.Partition(key.topic(), key.partition());
+            answers.put(key, new DescribeLeaders.Leader(partition, isNeeded, 0, List.of(), 0));
+        }
+        return answers;
     }
 
     private PartitionHost newHost() {

@@ -20,7 +20,6 @@ import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.partition.LogPin;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.replica.Replica;
-import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -159,18 +158,17 @@ final class PartitionHostTest extends HostFixture {
         assertEquals(1, replica("orders").log().bounds().endOffset());
     }
 
-    private static PartitionLeaders.Answers answers(Collection<PartitionKey> keys, boolean needsReplica) {
-        return new PartitionLeaders.Answers(
-                keys.stream()
-                        .collect(Collectors.toMap(
-                                key -> key,
-                                key -> new DescribeLeaders.Leader(
-                                        new DescribeLeaders.Partition(key.topic(), key.partition()),
-                                        needsReplica,
-                                        0,
-                                        List.of(),
-                                        0))),
-                Set.of());
+    private static Map<PartitionKey, DescribeLeaders.Leader> answers(
+            Collection<PartitionKey> keys, boolean needsReplica) {
+        return keys.stream()
+                .collect(Collectors.toMap(
+                        key -> key,
+                        key -> new DescribeLeaders.Leader(
+                                new DescribeLeaders.Partition(key.topic(), key.partition()),
+                                needsReplica,
+                                0,
+                                List.of(),
+                                0)));
     }
 
     /** The new replicas may not have the log yet: with them alone the group would have no majority. */

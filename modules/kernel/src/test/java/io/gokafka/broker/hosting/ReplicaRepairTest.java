@@ -19,7 +19,6 @@ import io.gokafka.broker.fake.DamagedFiles;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.replica.Replica;
-import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -150,7 +149,7 @@ final class ReplicaRepairTest extends HostFixture {
         AtomicInteger questions = new AtomicInteger();
         world.leaders = (keys, _, _) -> {
             questions.addAndGet(keys.size());
-            return new PartitionLeaders.Answers(Map.of(), Set.of());
+            return Map.of();
         };
         damaged.fail(new CorruptLogException("a file is missing"));
         world.reportLeader("orders", OTHER);
@@ -163,7 +162,7 @@ final class ReplicaRepairTest extends HostFixture {
         PartitionKey key = key("orders");
         DescribeLeaders.Leader leader =
                 new DescribeLeaders.Leader(new DescribeLeaders.Partition(key.topic(), 0), true, 0, List.of(), 0);
-        world.leaders = (_, _, _) -> new PartitionLeaders.Answers(Map.of(key, leader), Set.of());
+        world.leaders = (_, _, _) -> Map.of(key, leader);
         assertReopened("orders", damaged);
     }
 

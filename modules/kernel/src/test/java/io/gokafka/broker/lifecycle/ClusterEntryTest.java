@@ -8,6 +8,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
@@ -120,9 +121,8 @@ class ClusterEntryTest {
         assertEquals(expected, entered.defaultStorage());
     }
 
-    /** An earlier version would ignore the consensus in the request, and take the broker in. */
     @Test
-    void brokerOfJGroupsRaftDoesNotAskAnEarlierVersionToJoin() {
+    void brokerOfJGroupsRaftDoesNotAskABuiltInClusterToJoin() {
         ConfigException refused = assertThrows(
                 ConfigException.class,
                 () -> enter(
@@ -304,6 +304,9 @@ class ClusterEntryTest {
                 @Override
                 @SuppressWarnings("unchecked") // each script answers with the result of its request
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    if (request instanceof DescribeBroker) {
+                        return (CompletableFuture<R>) CompletableFuture.completedFuture(CurrentVersion.DESCRIPTION);
+                    }
                     return (CompletableFuture<R>) answers.apply(address, request);
                 }
             };

@@ -9,6 +9,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
@@ -132,7 +133,7 @@ final class ClusterJoinTest {
         port.close();
     }
 
-    /** Members of an older version that fail in some ways, one after the other, before they take the broker in. */
+    /** Members that fail in some ways, one after the other, before they take the broker in. */
     private static final class Members implements ClientTransport {
         private final Deque<ErrorCode> failures;
 
@@ -144,10 +145,21 @@ final class ClusterJoinTest {
         public Requests broker(HostPort address) {
             return new Requests() {
                 @Override
-                @SuppressWarnings("unchecked") // JoinCluster is the only request left
+                @SuppressWarnings("unchecked") // each request gets its own kind of response
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    if (request instanceof DescribeBroker) {
+                        return (CompletableFuture<R>) CompletableFuture.completedFuture(CurrentVersion.DESCRIPTION);
+                    }
                     if (request instanceof DescribeFounding) {
-                        return CompletableFuture.failedFuture(new RequestException(ErrorCode.UNSUPPORTED, "unknown"));
+                        return (CompletableFuture<R>) CompletableFuture.completedFuture(new DescribeFounding.Result(
+                                new DescribeFounding.Founder(new BrokerId("member"), new UUID(1, 2), ENDPOINTS),
+                                Optional.of("cluster"),
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                Optional.of("jgroups"),
+                                Optional.of("file"),
+                                false));
                     }
                     return failures.isEmpty()
                             ? CompletableFuture.completedFuture((R) ANSWER)

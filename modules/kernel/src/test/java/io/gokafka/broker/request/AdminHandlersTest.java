@@ -29,6 +29,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,14 @@ final class AdminHandlersTest {
 
     private void joinOther() {
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 9));
-        Await.result(world.send(new JoinCluster(OTHER, UUID.randomUUID(), endpoints, Optional.empty())));
+        Await.result(world.send(new JoinCluster(
+                OTHER,
+                UUID.randomUUID(),
+                endpoints,
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty())));
         world.consensus.setReachable(Set.of(SELF, OTHER));
     }
 

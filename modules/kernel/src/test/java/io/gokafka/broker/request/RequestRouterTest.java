@@ -30,6 +30,7 @@ import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
@@ -189,7 +190,9 @@ final class RequestRouterTest {
         assertEquals(BrokerWorld.SELF, self.info().id());
         assertEquals(1, self.leaders());
         assertEquals(self.features(), world.router.features());
-        assertEquals(0, self.feature(Feature.LEVEL).orElseThrow().used());
+        assertEquals(
+                FeatureLevel.BASE.number(),
+                self.feature(Feature.LEVEL).orElseThrow().used());
         long first = Await.result(world.send(new InitProducer())).producerId();
         assertEquals(first + 1, Await.result(world.send(new InitProducer())).producerId());
         long nextBlock = ClusterMetadata.PRODUCER_IDS;

@@ -24,6 +24,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.ReplicasAssigned;
 import io.gokafka.broker.metadata.Records;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,14 @@ final class AssignmentTest {
     }
 
     private void joinOther() {
-        JoinCluster request = new JoinCluster(OTHER, Records.uuid(9), Records.endpoints(9), Optional.empty());
+        JoinCluster request = new JoinCluster(
+                OTHER,
+                Records.uuid(9),
+                Records.endpoints(9),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty());
         Await.result(world.metadata.join(request));
         world.consensus.setReachable(Set.of(SELF, OTHER));
     }

@@ -17,6 +17,7 @@ import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.time.InstantSource;
@@ -75,7 +76,14 @@ final class ClusterMetadataTest {
             Await.until("the metadata has a leader", metadata::isLeader);
             consensus.setReachable(Set.of(SELF));
             Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 1));
-            Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty())));
+            Await.result(metadata.join(new JoinCluster(
+                    SELF,
+                    UUID.randomUUID(),
+                    endpoints,
+                    Optional.empty(),
+                    FeatureLevel.NEWEST.number(),
+                    Optional.empty(),
+                    Optional.empty())));
             Await.result(metadata.createTopic(new CreateTopic("orders", 1, 1, Map.of(), false)));
             List<ClusterImage> seen = new CopyOnWriteArrayList<>();
             metadata.onChange(seen::add);
@@ -96,7 +104,14 @@ final class ClusterMetadataTest {
     void whoJoinsIsToldWhoVotesOnTheMetadataNow() {
         List<BrokerId> voters = List.of(BrokerWorld.SELF, new BrokerId("later"));
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 2));
-        JoinCluster request = new JoinCluster(new BrokerId("new"), UUID.randomUUID(), endpoints, Optional.empty());
+        JoinCluster request = new JoinCluster(
+                new BrokerId("new"),
+                UUID.randomUUID(),
+                endpoints,
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty());
         try (BrokerWorld world = new BrokerWorld()) {
             Await.result(world.consensus.group(LogId.CLUSTER).changeVoters(voters));
             assertEquals(voters, Await.result(world.send(request)).metadataVoters());

@@ -50,8 +50,22 @@ final class PartitionLimitTest {
         metadata.open(List.of(SELF), true);
         Await.until("the metadata has a leader", metadata::isLeader);
         consensus.setReachable(Set.of(SELF, OTHER));
-        Await.result(metadata.join(new JoinCluster(SELF, Records.uuid(1), Records.endpoints(1), Optional.empty())));
-        Await.result(metadata.join(new JoinCluster(OTHER, Records.uuid(2), Records.endpoints(2), Optional.empty())));
+        Await.result(metadata.join(new JoinCluster(
+                SELF,
+                Records.uuid(1),
+                Records.endpoints(1),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty())));
+        Await.result(metadata.join(new JoinCluster(
+                OTHER,
+                Records.uuid(2),
+                Records.endpoints(2),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty())));
         metadata.limitPartitions(new PartitionLimit(160, TwoTeams.share(), SELF, metadata::image));
     }
 

@@ -85,8 +85,10 @@ final class ConfigDecisionsTest {
                 "delete",
                 after(false, change("cleanup.policy", Operation.APPEND, "delete"))
                         .get("cleanup.policy"));
-        RequestException empty = refusal(change("cleanup.policy", Operation.SUBTRACT, "delete"));
-        assertEquals(ErrorCode.UNSUPPORTED, empty.code(), "earlier brokers cannot read an empty policy");
+        assertEquals(
+                "",
+                after(false, change("cleanup.policy", Operation.SUBTRACT, "delete"))
+                        .get("cleanup.policy"));
         assertEquals(
                 "delete,compact",
                 after(false, change("cleanup.policy", Operation.APPEND, "compact"))

@@ -128,11 +128,9 @@ final class RecoveredOffsets {
             return;
         }
         try {
-            PartitionLeaders.Answers answers = leaders.ask(unknown, self, false);
+            var answers = leaders.ask(unknown, self, false);
             known.keySet().retainAll(metadata.get().leaders().keySet());
-            answers.leaders()
-                    .forEach((key, leader) -> known.put(key, new Known(termOf(key, image), leader.recoveries())));
-            answers.ofEarlierVersions().forEach(key -> known.put(key, new Known(termOf(key, image), List.of())));
+            answers.forEach((key, leader) -> known.put(key, new Known(termOf(key, image), leader.recoveries())));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
