@@ -1,9 +1,6 @@
 package io.gokafka.api.config;
 
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The text of a configuration, read through {@link ConfigKey keys}. Immutable.
@@ -34,23 +31,6 @@ public record Settings(Map<String, String> values) {
             throw new ConfigException("invalid value '" + text + "' for setting '" + key.name() + "': " + reason
                     + "; allowed: " + key.allowed());
         }
-    }
-
-    /**
-     * The same settings, in which a key and all its aliases have the value of the first one that is set.
-     *
-     * @param aliases for the name of a key, its other names in the order of their precedence
-     */
-    public Settings withAliases(Map<String, List<String>> aliases) {
-        Map<String, String> resolved = new HashMap<>(values);
-        aliases.forEach((key, others) -> {
-            List<String> names = Stream.concat(Stream.of(key), others.stream()).toList();
-            names.stream()
-                    .filter(values::containsKey)
-                    .findFirst()
-                    .ifPresent(first -> names.forEach(name -> resolved.put(name, values.get(first))));
-        });
-        return new Settings(resolved);
     }
 
     /** Whether the key is set explicitly. */

@@ -2,11 +2,9 @@ package io.gokafka.api.consensus;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The entry point of a consensus plugin, discovered by {@link java.util.ServiceLoader} and selected by name ({@code consensus=...}).
@@ -22,14 +20,6 @@ public interface ConsensusProvider {
      * such as {@code consensus.failure-timeout}.
      */
     List<ConfigKey<?>> settings();
-
-    /**
-     * Aliases of the plugin's settings, as for {@link Settings#withAliases}. The plugin applies them itself in {@link #start}; the broker
-     * uses them to describe the effective settings. None by default.
-     */
-    default Map<String, List<String>> settingAliases() {
-        return Map.of();
-    }
 
     /**
      * Binds the broker's replication address and starts looking for its peers; returns without waiting for them.

@@ -105,11 +105,6 @@ final class InContext {
         }
 
         @Override
-        public Map<String, List<String>> settingAliases() {
-            return withContextLoader(plugin, plugin::settingAliases);
-        }
-
-        @Override
         public Consensus start(ConsensusContext context) {
             return withContextLoader(plugin, () -> plugin.start(context));
         }

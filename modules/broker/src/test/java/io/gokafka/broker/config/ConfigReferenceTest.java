@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.broker.config.ConfigReference.Section;
 import io.gokafka.broker.feature.backups.BackupsFeature;
 import io.gokafka.broker.feature.balance.BalanceSettings;
@@ -62,7 +61,7 @@ class ConfigReferenceTest {
         Most clusters need only these:
 
         - **Broker:** `id`, `data-dir`, `join-addr` and `broker-rack`. See [Run a cluster](../operations/cluster.md).
-        - **Ports:** `grpc-addr`, `kafka-addr`, `raft-addr`, `http-addr` and `registry-addr`. See [Listeners and addresses](../operations/networking.md).
+        - **Ports:** `grpc-addr`, `kafka-addr`, `raft-addr`, `http-addr` and `registry-addr`. See [Ports, listeners and advertised addresses](../operations/networking.md).
         - **New topics:** `auto-create-topics`, `default-partitions` and `retention-time`.
         - **Backups:** `object-store` and `backup-interval`. See [Backups](../operations/backups.md).
         - **Security:** `security`, and the others that [`gokafka secure init`](../operations/security.md) writes.
@@ -94,12 +93,7 @@ class ConfigReferenceTest {
         - An empty value unsets a setting that has no default.
         """.formatted(REWRITE);
 
-    private static final String ALIASES = """
-
-        Both consensus plugins read these settings. The older prefixes `consensus.jgroups.` and `consensus.jgroups-raft.` still work with either
-        plugin, and are the only ones that [earlier versions](upgrade-steps.md) accept. If a setting appears under several names, `consensus.` takes
-        precedence, followed by the prefix of the plugin in use.
-        """;
+    private static final String FOOTER = "\nBoth consensus plugins read these settings.\n";
 
     private static final String PROPERTIES = """
         gokafka configuration. Every setting is listed with its default; uncomment a line to change it.
@@ -113,48 +107,23 @@ class ConfigReferenceTest {
     void referenceSaysWhatTheKeysSay() throws IOException {
         compare(
                 root().resolve("docs/reference/configuration.md"),
-                ConfigReference.markdown(MARKDOWN, sections()) + ALIASES);
+                ConfigReference.markdown(MARKDOWN, sections()) + FOOTER);
     }
 
     /** The reference has one table for both plugins. */
     @Test
     void consensusPluginsHaveTheSameKeys() {
-        assertEquals(sharedKeys("jgroups"), sharedKeys("jgroups-raft"));
-    }
-
-    private static List<ConfigKey<?>> sharedKeys(String consensus) {
-        ConsensusProvider plugin = Plugins.discover(List.of()).consensus(consensus);
-        return plugin.settings().stream()
-                .filter(key -> plugin.settingAliases().containsKey(key.name()))
-                .toList();
+        Plugins plugins = Plugins.discover(List.of());
+        assertEquals(
+                plugins.consensus("jgroups").settings(),
+                plugins.consensus("jgroups-raft").settings());
     }
 
     @Test
     void configurationFileOfTheImageHasEveryKeyWithItsDefault() throws IOException {
         compare(
                 root().resolve("distribution/src/image/conf/gokafka.properties"),
-                ConfigReference.properties(
-                        PROPERTIES,
-                        sections().stream()
-                                .map(ConfigReferenceTest::withAliases)
-                                .toList()));
-    }
-
-    /** The chart and {@code ReleasedIT} take the names of all settings from this file. */
-    private static Section withAliases(Section section) {
-        Map<String, List<String>> aliases =
-                Plugins.discover(List.of()).consensusForTools("jgroups").settingAliases();
-        return new Section(
-                section.title(),
-                section.keys().stream()
-                        .<ConfigKey<?>>map(
-                                key -> aliases.containsKey(key.name()) ? mentioning(key, aliases.get(key.name())) : key)
-                        .toList());
-    }
-
-    private static <T> ConfigKey<T> mentioning(ConfigKey<T> key, List<String> aliases) {
-        String description = key.description() + " Older names: " + String.join(", ", aliases) + ".";
-        return new ConfigKey<>(key.name(), key.defaultText(), key.allowed(), description, key.parser());
+                ConfigReference.properties(PROPERTIES, sections()));
     }
 
     @Test
@@ -229,7 +198,9 @@ class ConfigReferenceTest {
         sections.add(new Section("Storage `rocksdb`", plugins.storage("rocksdb").settings()));
         sections.add(new Section("Storage `file`", plugins.storage("file").settings()));
 
-        sections.add(new Section("Consensus", sharedKeys("jgroups-raft")));
+        sections.add(new Section(
+                "Consensus",
+                Plugins.discover(List.of()).consensus("jgroups-raft").settings()));
         return sections;
     }
 

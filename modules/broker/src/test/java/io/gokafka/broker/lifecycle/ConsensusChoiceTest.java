@@ -9,7 +9,6 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.ConsensusFile;
-import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -70,19 +69,17 @@ final class ConsensusChoiceTest {
     }
 
     @Test
-    void onlyConflictingNamesOfASettingCauseAWarning() {
+    void aMisspelledOrRemovedSettingNamesTheRightOne() {
         brokers.assertStartRefused("consensus.window", "node1", "consensus.windo=8MiB");
-        brokers.assertStartRefused("'consensus.jgroups.window'", "node1", "consensus.jgroups.windo=8MiB");
+        brokers.assertStartRefused(
+                "was removed; use 'consensus.window' instead", "node1", "consensus.jgroups.window=8MiB");
+        brokers.assertStartRefused(
+                "was removed; use 'consensus.window' instead", "node1", "consensus.jgroups-raft.window=8MiB");
+        brokers.assertStartRefused("was removed; delete it", "node1", "grpc-hide-subject-acls=true");
         brokers.assertStartRefused("use builtin", "node1", "consensus=built-in");
-        try (Logged logged = Logged.of(ConsensusPlugins.class)) {
-            brokers.ready(
-                    "node1",
-                    "consensus.jgroups.vote-timeout=1s",
-                    "consensus.window=2MiB",
-                    "consensus.jgroups-raft.window=8MiB");
-
-            assertEquals(0, logged.count("has no effect"));
-            assertEquals(1, logged.count("are aliases of each other"));
+        for (String variable : List.of("GOKAFKA_CONSENSUS_JGROUPS_WINDOW", "GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW")) {
+            ConfigException refusal = assertThrows(ConfigException.class, () -> load(Map.of(variable, "8MiB")));
+            assertTrue(refusal.toString().contains("use 'GOKAFKA_CONSENSUS_WINDOW' instead"), refusal::toString);
         }
     }
 
@@ -106,20 +103,12 @@ final class ConsensusChoiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "jgroups-raft, GOKAFKA_CONSENSUS_WINDOW",
-        "jgroups-raft, GOKAFKA_CONSENSUS_JGROUPS_WINDOW",
-        "jgroups-raft, GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW",
-        "jgroups, GOKAFKA_CONSENSUS_WINDOW",
-        "jgroups, GOKAFKA_CONSENSUS_JGROUPS_WINDOW",
-        "jgroups, GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW"
-    })
-    void theClustersPluginGetsASettingUnderEachNameAndIsDescribed(String plugin, String variable) {
-        LoadedPlugins loaded = load(Map.of(variable, "8MiB")).withConsensus(plugin);
+    @CsvSource({"jgroups-raft", "jgroups"})
+    void theClustersPluginAndItsSettingsAreDescribed(String plugin) {
+        LoadedPlugins loaded = load(Map.of("GOKAFKA_CONSENSUS_WINDOW", "8MiB")).withConsensus(plugin);
 
         assertEquals(
-                List.of("consensus=" + plugin, "consensus." + plugin + ".window=8388608", "consensus.window=8388608"),
-                described(loaded, "consensus(.*window)?"));
+                List.of("consensus=" + plugin, "consensus.window=8388608"), described(loaded, "consensus(.*window)?"));
     }
 
     @Test

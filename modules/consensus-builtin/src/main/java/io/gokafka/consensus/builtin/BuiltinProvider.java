@@ -11,7 +11,6 @@ import io.gokafka.consensus.stack.MainChannel;
 import io.gokafka.consensus.stack.PeerCalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** The built-in engine: {@code consensus=builtin}. Its stored name is {@code jgroups}, after the library that carries its messages. */
 public final class BuiltinProvider implements ConsensusProvider {
@@ -27,17 +26,12 @@ public final class BuiltinProvider implements ConsensusProvider {
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return JGroupsSettings.keys(NAME);
-    }
-
-    @Override
-    public Map<String, List<String>> settingAliases() {
-        return JGroupsSettings.aliases(NAME);
+        return JGroupsSettings.keys();
     }
 
     @Override
     public Consensus start(ConsensusContext context) {
-        JGroupsSettings settings = JGroupsSettings.of(NAME, context);
+        JGroupsSettings settings = JGroupsSettings.of(context.settings(), context.security());
         return new BuiltinConsensus(context, settings, MainChannel.start(context, settings));
     }
 

@@ -71,7 +71,7 @@ class AbilitiesTest {
     void eachDefaultMethodOfAPluginBelongsToAnAbility() {
         Stream<String> ofAbilities =
                 Stream.of(ConsensusAbility.values()).flatMap(ability -> ability.methods().stream());
-        Stream<String> others = Stream.of("propose", "settingAliases", "stopping", "rebalanceDelay");
+        Stream<String> others = Stream.of("propose", "stopping", "rebalanceDelay");
 
         assertEquals(
                 Stream.concat(ofAbilities, others).sorted().toList(),

@@ -11,7 +11,6 @@ import io.gokafka.consensus.stack.MainChannel;
 import io.gokafka.consensus.stack.PeerCalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** The plugin {@code consensus=jgroups-raft}, which new clusters get by default. */
 public final class JGroupsRaftProvider implements ConsensusProvider {
@@ -27,17 +26,12 @@ public final class JGroupsRaftProvider implements ConsensusProvider {
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return JGroupsSettings.keys(NAME);
-    }
-
-    @Override
-    public Map<String, List<String>> settingAliases() {
-        return JGroupsSettings.aliases(NAME);
+        return JGroupsSettings.keys();
     }
 
     @Override
     public Consensus start(ConsensusContext context) {
-        JGroupsSettings settings = JGroupsSettings.of(NAME, context);
+        JGroupsSettings settings = JGroupsSettings.of(context.settings(), context.security());
         LibraryMessages.register();
         // A separate channel name keeps brokers that run the built-in engine out of this broker's view.
         ConsensusContext ofChannel = new ConsensusContext(

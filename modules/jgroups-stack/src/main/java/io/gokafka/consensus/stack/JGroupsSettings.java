@@ -4,18 +4,14 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.security.Security;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * The settings of both plugins. Each plugin once had a prefix of its own, and both prefixes remain as aliases.
+ * The settings of both plugins.
  *
  * @param raft how the groups replicate and elect
  * @param maxFrame the limit in bytes on a packet's payload, and on a broker's partly received messages
@@ -27,7 +23,6 @@ public record JGroupsSettings(
         RaftSettings raft, int maxFrame, Duration failureTimeout, Duration verifyTimeout, Security security) {
     private static final long MIB = 1 << 20;
     private static final String PREFIX = "consensus.";
-    private static final List<String> PLUGINS = List.of("jgroups", "jgroups-raft");
     private static final Keys KEYS = new Keys(PREFIX);
 
     private static final class Keys {
@@ -83,29 +78,9 @@ public record JGroupsSettings(
         }
     }
 
-    /** The shared keys, and the same keys under a plugin's own prefix, where programs may still look for them. */
-    public static List<ConfigKey<?>> keys(String plugin) {
-        return Stream.concat(KEYS.all().stream(), new Keys(PREFIX + plugin + ".").all().stream())
-                .toList();
-    }
-
-    /** The aliases of each shared key. A plugin's own prefix comes first, because it alone had an effect in earlier versions. */
-    public static Map<String, List<String>> aliases(String plugin) {
-        List<String> ownFirst =
-                Stream.concat(Stream.of(plugin), PLUGINS.stream()).distinct().toList();
-        Map<String, List<String>> aliases = new LinkedHashMap<>();
-        for (ConfigKey<?> key : KEYS.all()) {
-            String setting = key.name().substring(PREFIX.length());
-            aliases.put(
-                    key.name(),
-                    ownFirst.stream().map(name -> PREFIX + name + "." + setting).toList());
-        }
-        return aliases;
-    }
-
-    /** Reads a plugin's settings under any of their names. */
-    public static JGroupsSettings of(String plugin, ConsensusContext context) {
-        return of(context.settings().withAliases(aliases(plugin)), context.security());
+    /** The keys, which both plugins share. */
+    public static List<ConfigKey<?>> keys() {
+        return KEYS.all();
     }
 
     /** Reads the shared keys, for a broker without TLS. */

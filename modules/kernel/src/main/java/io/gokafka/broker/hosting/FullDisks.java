@@ -65,8 +65,7 @@ public final class FullDisks {
         full = now;
         replicas.get().forEach(replica -> replica.fullDisks(now));
         if (now.contains(self)) {
-            Map<PartitionKey, DescribeLeaders.Leader> answers =
-                    leaders.ask(hosted.keys(), self, false).leaders();
+            Map<PartitionKey, DescribeLeaders.Leader> answers = leaders.ask(hosted.keys(), self, false);
             freeDeleted(answers);
             divideReserve(answers);
         }

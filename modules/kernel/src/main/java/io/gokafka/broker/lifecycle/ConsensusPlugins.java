@@ -2,7 +2,6 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusProvider;
@@ -14,8 +13,6 @@ import io.gokafka.broker.datadir.DataDirectory;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The installed consensus plugins and their settings. A broker's plugin is determined by the configuration, then by the data directory, and
@@ -77,30 +74,13 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     }
 
     /** Logs the final choice, and the settings that have no effect as a result. */
-    ConsensusProvider announce(String name, Settings settings) {
+    ConsensusProvider announce(String name) {
         ConsensusProvider provider = plugins.consensus(name);
-        Map<String, List<String>> aliases = provider.settingAliases();
         keysBeside(provider).stream()
                 .filter(key -> config.origin(key).isPresent())
-                .filter(key -> aliases.values().stream().noneMatch(names -> names.contains(key.name())))
                 .forEach(key ->
                         LOG.log(Level.WARNING, "Setting {0} has no effect with consensus={1}", key.name(), name));
-        aliases.forEach((key, others) -> warnOfOverridden(key, others, settings.values()));
         return provider;
-    }
-
-    private static void warnOfOverridden(String key, List<String> aliases, Map<String, String> values) {
-        List<String> set = Stream.concat(Stream.of(key), aliases.stream())
-                .filter(values::containsKey)
-                .toList();
-        if (set.stream().map(values::get).distinct().count() > 1) {
-            LOG.log(
-                    Level.WARNING,
-                    "Settings {0} are aliases of each other, and {1} takes precedence. Set only {2}",
-                    set,
-                    set.getFirst(),
-                    key);
-        }
     }
 
     /** Logs what a plugin does not support, as far as that is known before a replica is open. */

@@ -87,7 +87,7 @@ record Engines(Storage storage, Consensus consensus, OtherCopy otherCopy) {
         peers.putAll(config.raftPeers());
         peers.put(config.id(), config.listeners().raftAdvertised());
         return plugins.consensuses()
-                .announce(plugins.consensus().name(), plugins.settings())
+                .announce(plugins.consensus().name())
                 .start(new ConsensusContext(
                         identity.clusterId(),
                         config.id(),

@@ -179,7 +179,7 @@ record LoadedPlugins(
         all.addAll(consensus.settings());
         BrokerSettings described = storages.settings(storage, all);
         Map<String, String> values = new HashMap<>(described.settings().values());
-        values.putAll(settings.withAliases(consensus.settingAliases()).values());
+        values.putAll(settings.values());
         values.replace(PluginKeys.CONSENSUS.name(), consensus.name()); // the stored name, even if an alias was set
         return new BrokerSettings(new Settings(values), described.keys());
     }

@@ -67,9 +67,8 @@ final class RecoveredShares {
                         .isPresent();
         Set<PartitionKey> recovered =
                 states.stream().filter(isFromBefore).map(RecoveredShares::keyOf).collect(Collectors.toSet());
-        Map<PartitionKey, DescribeLeaders.Leader> leaders = recovered.isEmpty()
-                ? Map.of()
-                : kernel.partitionLeaders().ask(recovered, kernel.self(), false).leaders();
+        Map<PartitionKey, DescribeLeaders.Leader> leaders =
+                recovered.isEmpty() ? Map.of() : kernel.partitionLeaders().ask(recovered, kernel.self(), false);
         if (!leaders.keySet().containsAll(recovered)) {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, "the leader of a recovered partition is not responding yet");
