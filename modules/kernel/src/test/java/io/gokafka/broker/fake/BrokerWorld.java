@@ -6,7 +6,6 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.BrokerProof;
@@ -107,8 +106,8 @@ public final class BrokerWorld implements AutoCloseable {
             "share-topic-partitions", "1",
             "transactions-topic-partitions", "2"));
 
-    /** What the leaders of other brokers answer. At first they need a replica until its fake group makes it a learner. */
-    public volatile PartitionLeaders leaders = (keys, _, _) -> asGroupsSay(keys);
+    /** What the leaders of other brokers answer. At first they only confirm what a replica's own group has told it. */
+    public volatile PartitionLeaders leaders = (keys, _, confirmed) -> asGroupsSay(keys, confirmed);
 
     /** What the broker's parts run on; a test may look into them. */
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
@@ -263,14 +262,15 @@ public final class BrokerWorld implements AutoCloseable {
         router.open(kernel.failures());
     }
 
-    private Map<PartitionKey, DescribeLeaders.Leader> asGroupsSay(Collection<PartitionKey> keys) {
+    private Map<PartitionKey, DescribeLeaders.Leader> asGroupsSay(Collection<PartitionKey> keys, boolean confirmed) {
         Map<PartitionKey, DescribeLeaders.Leader> answers = new HashMap<>();
         for (PartitionKey key : keys) {
             boolean isNeeded = metadata.image()
                     .topic(key.topic())
-                    .filter(topic -> !topic.replicas(key.partition()).contains(SELF))
+                    .filter(topic ->
+                            confirmed && !topic.replicas(key.partition()).contains(SELF))
                     .map(topic -> consensus.group(ClusterImage.logId(topic, key.partition())))
-                    .filter(group -> group.status().role() instanceof Role.Learner)
+                    .filter(FakeGroup::isLearner)
                     .isEmpty();
             DescribeLeaders.Partition partition = new DescribeLeaders.Partition(key.topic(), key.partition());
             answers.put(key, new DescribeLeaders.Leader(partition, isNeeded, 0, List.of(), 0));

@@ -296,6 +296,11 @@ public final class FakeGroup implements ReplicaGroup {
         }
     }
 
+    /** Unlike {@link #status}, this also works once the group is closed. */
+    boolean isLearner() {
+        return role instanceof Role.Learner;
+    }
+
     @Override
     public synchronized GroupStatus status() {
         if (closed) {

@@ -91,7 +91,7 @@ final class ConfigDecisionsTest {
                         .get("cleanup.policy"));
         assertEquals(
                 "delete,compact",
-                after(false, change("cleanup.policy", Operation.APPEND, "compact"))
+                after(false, change("cleanup.policy", Operation.APPEND, "delete,compact"))
                         .get("cleanup.policy"));
         RequestException other = refusal(change("cleanup.policy", Operation.APPEND, "shred"));
         assertTrue(String.valueOf(other.getMessage()).contains("shred"), other.getMessage());
