@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes the batches of a log out, a line each, and their records if they are wanted. For one thread. */
+/** Prints a log's batches, one per line, and optionally their records. Not thread-safe. */
 final class BatchSink {
     private final Output out;
     private final LogName name;
@@ -39,7 +39,7 @@ final class BatchSink {
         this.template = template;
     }
 
-    /** What goes before the batches. */
+    /** Prints the log's summary, which precedes its batches. */
     void log(LogReport.Content content) {
         if (json) {
             out.line(Json.of(LogJson.of(new LogReport(name, Optional.of(content), Optional.empty()))));
@@ -167,7 +167,7 @@ final class BatchSink {
         }
     }
 
-    /** What a control batch says, by its name. */
+    /** The batch's kind: {@code data}, or the name of a control batch's type. */
     private static String type(RecordBatch batch) {
         if (batch.isHole()) {
             return "hole";

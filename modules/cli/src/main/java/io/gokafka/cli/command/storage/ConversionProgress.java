@@ -6,7 +6,7 @@ import io.gokafka.broker.offline.LogName;
 import io.gokafka.cli.text.Progress;
 import java.util.Locale;
 
-/** Says how far a conversion is. Half of the bar is for copying, half for comparing. For one thread. */
+/** Shows a conversion's progress. Copying and comparing each take half of the bar. Not thread-safe. */
 final class ConversionProgress implements ConversionListener {
     private final Progress progress;
     private final long total;
@@ -14,7 +14,7 @@ final class ConversionProgress implements ConversionListener {
     private String log = "";
     private long bytes;
 
-    /** @param total bytes of the old data */
+    /** @param total the size of the old data in bytes */
     ConversionProgress(Progress progress, long total) {
         this.progress = progress;
         this.total = total;
@@ -23,7 +23,7 @@ final class ConversionProgress implements ConversionListener {
     @Override
     public void begins(Phase next) {
         phase = next;
-        // What an earlier attempt has copied is not copied again.
+        // A resumed conversion skips what it has already copied, so those bytes were never reported.
         bytes = next == Phase.COMPARE ? total : bytes;
     }
 

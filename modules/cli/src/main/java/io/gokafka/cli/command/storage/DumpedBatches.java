@@ -4,7 +4,10 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.SalvageListener;
 import java.util.OptionalLong;
 
-/** Chooses the batches of a dump. A salvage begins at the log's start, so it brings batches again that were shown before the damage. For one thread. */
+/**
+ * Selects the batches to dump. A salvage restarts at the beginning of the log, so this skips the batches that were already printed before
+ * the corruption. Not thread-safe.
+ */
 final class DumpedBatches implements SalvageListener {
     private final BatchSink sink;
     private long fromIndex;

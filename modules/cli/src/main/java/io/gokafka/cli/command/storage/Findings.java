@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what a verification finds, up to a number, and says how far it is. For one thread. */
+/** Collects a limited number of findings from a verification, and shows its progress. Not thread-safe. */
 final class Findings implements Verification.Listener {
     private static final int MAX_FINDINGS = 1000;
 
@@ -41,7 +41,7 @@ final class Findings implements Verification.Listener {
     private long damaged;
     private long ofCrashes;
 
-    /** @param total about how many bytes there are to check */
+    /** @param total the approximate number of bytes to check */
     Findings(Progress progress, long total) {
         this.progress = progress;
         this.total = total;
@@ -74,7 +74,7 @@ final class Findings implements Verification.Listener {
         return damaged;
     }
 
-    /** For people: a table, if anything was found, and a line that sums up. */
+    /** The text output: a table of the findings, if there are any, and a summary line. */
     String text() {
         return (listed.isEmpty() ? "" : table().render()) + summary();
     }

@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What there is to say of a log that is looked at.
+ * The result of inspecting a log.
  *
- * @param name what it is called
- * @param content what is in it; empty when that cannot be read
- * @param problem why something of it cannot be read
+ * @param name the log's name
+ * @param content its contents; empty if they cannot be read
+ * @param problem why part of the log cannot be read
  */
 record LogReport(LogName name, Optional<Content> content, Optional<String> problem) {
     /**
-     * What is in a log.
+     * A summary of a log's contents.
      *
-     * @param snapshot without its state
-     * @param snapshotBytes the size of that
+     * @param snapshot the snapshot, without its state
+     * @param snapshotBytes the size of that state
      */
     record Content(
             LogBounds bounds,
@@ -34,7 +34,7 @@ record LogReport(LogName name, Optional<Content> content, Optional<String> probl
             Vote vote,
             Optional<Snapshot> snapshot,
             int snapshotBytes) {
-        /** Bytes of all segments. */
+        /** The total size of the segments in bytes. */
         long bytes() {
             return segments.stream().mapToLong(s -> s.segment().sizeInBytes()).sum();
         }

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Logs of a stopped broker, for people and for programs. */
+/** The text output for a stopped broker's logs. */
 final class LogViews {
     private LogViews() {}
 
@@ -46,7 +46,7 @@ final class LogViews {
         return table;
     }
 
-    /** Of an empty log, where the next entry goes. */
+    /** For an empty log, shows the index of the next entry. */
     private static String indexes(LogBounds bounds) {
         return bounds.isEmpty() ? "none before " + bounds.firstIndex() : bounds.firstIndex() + "-" + bounds.lastIndex();
     }
@@ -100,7 +100,7 @@ final class LogViews {
                         .collect(Collectors.joining(" ")));
     }
 
-    /** The vote and the snapshot of a log, a line each, before its batches. */
+    /** The lines with a log's vote and snapshot, which precede its batches. */
     static String summary(LogName name, LogReport.Content content) {
         LogBounds bounds = content.bounds();
         String snapshot = content.snapshot()

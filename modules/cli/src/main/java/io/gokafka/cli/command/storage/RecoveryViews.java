@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a recovery keeps and loses, for people and for programs. Pure.
+ * The text and JSON output for what a recovery keeps and loses. Pure.
  *
- * @param self the broker whose data directory is at hand
+ * @param self the broker whose data directory is being recovered
  */
 record RecoveryViews(RecoveryOutlook outlook, BrokerId self, Instant now) {
     private static final int MAX_LISTED = 10;
@@ -88,7 +88,7 @@ record RecoveryViews(RecoveryOutlook outlook, BrokerId self, Instant now) {
         };
     }
 
-    /** Users' topics come before internal ones. */
+    /** Lists user topics before internal ones. */
     private static String byTopic(List<Partition> partitions) {
         Map<String, List<String>> topics = new TreeMap<>(
                 Comparator.comparing((String topic) -> topic.startsWith("__")).thenComparing(topic -> topic));

@@ -152,7 +152,7 @@ public final class StorageDumpCommand implements Command {
         }
     }
 
-    /** The index to begin at. */
+    /** The index at which the dump starts. */
     private long first(LogInspection opened) {
         LogBounds bounds = opened.bounds();
         if (fromIndex != null) {
@@ -173,7 +173,7 @@ public final class StorageDumpCommand implements Command {
         }
     }
 
-    /** The index of the first batch that ends behind an offset, or behind an index: it may be a hole, with others before. */
+    /** The index of the first batch that ends after both an offset and an index. For a hole, that is the first index it covers. */
     private static long firstBehind(LogInspection opened, long offset, long byIndex) {
         long index = opened.bounds().firstIndex();
         for (StoredSegment stored : opened.segments()) {
@@ -192,7 +192,10 @@ public final class StorageDumpCommand implements Command {
         return index;
     }
 
-    /** Shows a batch with a wrong checksum too. The header of such a batch may be wrong, so a salvage goes on from there. */
+    /**
+     * Also prints a batch with a wrong checksum, and then throws so that a salvage takes over, because the batch's header cannot be
+     * trusted.
+     */
     private static void dump(LogInspection opened, long first, DumpedBatches batches) {
         for (long index = first; index <= opened.bounds().lastIndex(); ) {
             for (RecordBatch batch : read(opened, index)) {

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 public final class StorageRecoverCommand implements Command {
     private static final int CONNECT_MILLIS = 2_000;
 
-    /** The export of a broker with 100,000 partitions takes a tenth of this. */
+    /** Ten times the export of a broker with 100,000 partitions. */
     private static final long LARGEST_EXPORT = 256L << 20;
 
     @Parameter(
@@ -172,12 +172,12 @@ public final class StorageRecoverCommand implements Command {
         return ExitCode.OK;
     }
 
-    /** A broker that runs still has data, or is part of a majority that this machine does not see. */
+    /** A running broker may still have its data, or be part of a majority that this machine cannot see. */
     private static void refuseIfRunning(BrokerId broker, HostPort raft) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(raft.host(), raft.port()), CONNECT_MILLIS);
         } catch (IOException _) {
-            return; // expected of a lost broker; only the operator's --accept-loss says that its data is gone
+            return; // expected for a lost broker; only --accept-loss confirms that its data is gone
         }
         throw CliException.usage("nothing was changed: broker '" + broker
                 + "' appears to be running, because its Raft address "

@@ -1,4 +1,4 @@
-/** The commands {@code gokafka storage}, which work on a data directory and need no running broker. */
+/** The {@code gokafka storage} commands, which work on a data directory without a running broker. */
 @NullMarked
 package io.gokafka.cli.command.storage;
 
