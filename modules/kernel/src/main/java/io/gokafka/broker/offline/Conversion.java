@@ -109,13 +109,13 @@ public final class Conversion {
     /**
      * Copies logs to the target.
      *
-     * @param anew whether to discard what the target already has of these logs
+     * @param restart whether to discard what the target already has of these logs
      */
-    private void copy(Storage old, Set<LogId> ids, Path target, boolean anew) {
+    private void copy(Storage old, Set<LogId> ids, Path target, boolean restart) {
         listener.begins(Phase.COPY);
         try (Storage fresh = openTarget(target)) {
             for (LogId id : new TreeSet<>(fresh.list())) {
-                if (anew ? ids.contains(id) : !ids.contains(id)) {
+                if (restart ? ids.contains(id) : !ids.contains(id)) {
                     fresh.delete(id);
                 }
             }

@@ -41,9 +41,10 @@ public final class Folders {
         try (Stream<Path> all = Files.list(directory.toRealPath())) {
             for (Path path : all.toList()) {
                 String name = path.getFileName().toString();
-                if (isOfLogs(name) && Files.isDirectory(path)) {
+                if (isStorageFolder(name) && Files.isDirectory(path)) {
                     places.add(asideOf(path));
-                } else if (name.endsWith(DAMAGED) && isOfLogs(name.substring(0, name.length() - DAMAGED.length()))) {
+                } else if (name.endsWith(DAMAGED)
+                        && isStorageFolder(name.substring(0, name.length() - DAMAGED.length()))) {
                     places.add(path);
                 }
             }
@@ -51,7 +52,7 @@ public final class Folders {
         return places.stream().filter(Files::isDirectory).toList();
     }
 
-    private static boolean isOfLogs(String name) {
+    private static boolean isStorageFolder(String name) {
         return StorageFolder.parse(name).isPresent();
     }
 

@@ -38,7 +38,7 @@ final class LogCopy {
     void run() {
         PartitionLog source = from.log();
         PartitionLog target = to.log();
-        if (!isBeginning(target, source)) {
+        if (!isPrefix(target, source)) {
             LogBounds bounds = source.bounds();
             target.reset(bounds.firstIndex(), bounds.startOffset(), source.termAt(bounds.firstIndex() - 1));
         }
@@ -52,7 +52,7 @@ final class LogCopy {
     }
 
     /** Whether a log is a prefix of another, judged by the index and term of its last entry (Raft, section 5.3). */
-    private static boolean isBeginning(PartitionLog log, PartitionLog whole) {
+    private static boolean isPrefix(PartitionLog log, PartitionLog whole) {
         LogBounds part = log.bounds();
         LogBounds all = whole.bounds();
         return part.firstIndex() == all.firstIndex()

@@ -43,7 +43,7 @@ public final class Verification {
 
     /** Verifies the parts of the storage that all logs share. */
     public void shared() {
-        inspection.verifyShared(hearing(Optional.empty()));
+        inspection.verifyShared(listenerFor(Optional.empty()));
     }
 
     /** Verifies the given logs. */
@@ -51,7 +51,7 @@ public final class Verification {
         for (LogId id : ids) {
             listener.log(id);
             reported = false;
-            inspection.verify(id, hearing(Optional.of(id)));
+            inspection.verify(id, listenerFor(Optional.of(id)));
             checkTogether(id);
         }
     }
@@ -87,7 +87,7 @@ public final class Verification {
                         + lastTerm + ": a later vote was lost, so the broker could vote twice in the same term");
     }
 
-    private VerifyListener hearing(Optional<LogId> log) {
+    private VerifyListener listenerFor(Optional<LogId> log) {
         return new VerifyListener() {
             @Override
             public void checked(long bytes) {

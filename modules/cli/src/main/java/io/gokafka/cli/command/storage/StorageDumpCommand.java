@@ -157,11 +157,11 @@ public final class StorageDumpCommand implements Command {
         LogBounds bounds = opened.bounds();
         if (fromIndex != null) {
             check("--from-index", fromIndex, bounds.firstIndex(), bounds.lastIndex() + 1, "indexes");
-            return firstBehind(opened, -1, fromIndex);
+            return firstEndingAfter(opened, -1, fromIndex);
         }
         if (fromOffset != null) {
             check("--from-offset", fromOffset, bounds.startOffset(), bounds.endOffset(), "offsets");
-            return firstBehind(opened, fromOffset, 0);
+            return firstEndingAfter(opened, fromOffset, 0);
         }
         return bounds.firstIndex();
     }
@@ -174,7 +174,7 @@ public final class StorageDumpCommand implements Command {
     }
 
     /** The index of the first batch that ends after both an offset and an index. For a hole, that is the first index it covers. */
-    private static long firstBehind(LogInspection opened, long offset, long byIndex) {
+    private static long firstEndingAfter(LogInspection opened, long offset, long byIndex) {
         long index = opened.bounds().firstIndex();
         for (StoredSegment stored : opened.segments()) {
             LogSegment segment = stored.segment();

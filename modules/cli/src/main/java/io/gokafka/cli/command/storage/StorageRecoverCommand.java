@@ -61,7 +61,7 @@ public final class StorageRecoverCommand implements Command {
     private static final int CONNECT_MILLIS = 2_000;
 
     /** Ten times the export of a broker with 100,000 partitions. */
-    private static final long LARGEST_EXPORT = 256L << 20;
+    private static final long MAX_EXPORT_BYTES = 256L << 20;
 
     @Parameter(
             names = "--accept-loss",
@@ -136,7 +136,7 @@ public final class StorageRecoverCommand implements Command {
         Map<Path, String> exports = new LinkedHashMap<>();
         for (String name : survivors) {
             Path file = Path.of(name);
-            if (!Files.isRegularFile(file) || Files.size(file) > LARGEST_EXPORT) {
+            if (!Files.isRegularFile(file) || Files.size(file) > MAX_EXPORT_BYTES) {
                 throw CliException.usage(
                         "--survivor: '" + name + "' is not an export file; create one on each survivor with"
                                 + " 'gokafka storage recover DIR --export FILE'");
@@ -156,7 +156,7 @@ public final class StorageRecoverCommand implements Command {
         boolean isNeeded = outlook.stage() != RecoveryOutlook.Stage.NOT_NEEDED;
         if (isNeeded && acceptLoss) {
             if (outlook.stage() == RecoveryOutlook.Stage.NEEDED && !ignoreRunning) {
-                new TreeMap<>(outlook.lostRaftAddresses()).forEach(StorageRecoverCommand::refuseIfRunning);
+                new TreeMap<>(outlook.lostRaftAddresses()).forEach(StorageRecoverCommand::rejectIfRunning);
             }
             apply(invocation, broker, recovery);
         }
@@ -173,7 +173,7 @@ public final class StorageRecoverCommand implements Command {
     }
 
     /** A running broker may still have its data, or be part of a majority that this machine cannot see. */
-    private static void refuseIfRunning(BrokerId broker, HostPort raft) {
+    private static void rejectIfRunning(BrokerId broker, HostPort raft) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(raft.host(), raft.port()), CONNECT_MILLIS);
         } catch (IOException _) {

@@ -33,7 +33,7 @@ final class Health {
     }
 
     /** Whether the storage failed because it ran out of disk space, file descriptors or memory, which may be temporary. */
-    boolean lacksSomething() {
+    boolean hasShortage() {
         return Shortage.isCauseOf(failure.get());
     }
 

@@ -139,7 +139,7 @@ public final class SharedStorage implements Storage {
     private Engine working() {
         restarting.lock();
         try {
-            if (!isOver && engine.health().lacksSomething()) {
+            if (!isOver && engine.health().hasShortage()) {
                 engine.close();
                 engine = Engine.open(options, this::failed); // after a failure here, the next call tries again
             }

@@ -17,6 +17,6 @@ class HealthTest {
     void onlyAShortageAllowsARestart(String message, boolean isTemporary) {
         Health health = new Health(_ -> {});
         var _ = health.fail("a write failed", new IOException(message));
-        assertEquals(isTemporary, health.lacksSomething());
+        assertEquals(isTemporary, health.hasShortage());
     }
 }
