@@ -141,7 +141,12 @@ final class LevelGateTest {
         for (RunningBroker broker : brokers.running()) {
             addresses.put(
                     broker.info().id().value(),
-                    Map.of("grpc-addr", WholeBrokers.address(broker, "grpc").toString()));
+                    // The audit log makes every request pass through authorization.
+                    Map.of(
+                            "audit-log",
+                            "audit.log",
+                            "grpc-addr",
+                            WholeBrokers.address(broker, "grpc").toString()));
             broker.close();
             Files.writeString(
                     broker.dataDirectory().resolve("broker.properties"),

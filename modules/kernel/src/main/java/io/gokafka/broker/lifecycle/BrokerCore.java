@@ -132,7 +132,7 @@ final class BrokerCore implements AutoCloseable {
                 base.member().defaultStorage(),
                 new ConsensusLimits(plugin.name(), plugin.supportsLeadAlone(), obeysThrottles),
                 holdsLevel);
-        LevelGate gate = parts.add("level gate", new LevelGate(kernel, holdsLevel));
+        LevelGate gate = parts.add("level gate", new LevelGate(kernel, holdsLevel, base.member()::oldMembers));
         return new CoreHandle.View(kernel, consensus, topics, new InSyncCheck(kernel), gate, () -> routes);
     }
 

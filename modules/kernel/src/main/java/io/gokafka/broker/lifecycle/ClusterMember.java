@@ -1,5 +1,6 @@
 package io.gokafka.broker.lifecycle;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.DefaultStorageFile;
 import io.gokafka.broker.datadir.FencedFile;
@@ -7,6 +8,7 @@ import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.upgrade.LocalUpgrade;
+import java.util.List;
 
 /**
  * A broker that knows its cluster, either from its data directory or because it has just joined or bootstrapped one.
@@ -29,6 +31,11 @@ record ClusterMember(
 
     DiskProgress progress() {
         return calls.own().progress();
+    }
+
+    /** See {@link LocalUpgrade#tooOld}. */
+    List<BrokerId> oldMembers() throws InterruptedException {
+        return upgrade.tooOld(calls.connections(), progress().addresses());
     }
 
     /** Stores the identity, unless it is stored already, and starts reporting it to other brokers. */

@@ -72,16 +72,18 @@ public final class BrokerSecurity implements AutoCloseable {
     private final OpenPorts openPorts = new OpenPorts();
     private final List<Worker> workers = new ArrayList<>();
     private final Supplier<ClusterImage> image;
+    private final BooleanSupplier hasMetadata;
 
     /**
      * Reads the files, and throws {@link ConfigException} if a file or a setting is unusable.
      *
      * @param image the source of users, ACLs and quotas
-     * @param isOpen whether the broker has current metadata
+     * @param hasMetadata whether the broker has current metadata
      */
     public BrokerSecurity(
-            Settings settings, Supplier<ClusterImage> image, BooleanSupplier isOpen, InstantSource clock) {
+            Settings settings, Supplier<ClusterImage> image, BooleanSupplier hasMetadata, InstantSource clock) {
         this.image = image;
+        this.hasMetadata = hasMetadata;
         BrokerConfig config = BrokerConfig.from(settings);
         SecurityMode mode = mode(settings);
         boolean isOn = mode != SecurityMode.OFF;
@@ -107,7 +109,7 @@ public final class BrokerSecurity implements AutoCloseable {
                 System::nanoTime,
                 new UserMeters(settings.get(MonitoringKeys.METRICS), System::nanoTime));
         Optional<BrokerLogins> logins = isOn
-                ? Optional.of(new BrokerLogins(settings, users, this::peerOf, isOpen, audit, clock))
+                ? Optional.of(new BrokerLogins(settings, users, this::peerOf, hasMetadata, audit, clock))
                 : Optional.empty();
         groupAcls = new GroupAclChecks(
                 settings,
@@ -157,7 +159,7 @@ public final class BrokerSecurity implements AutoCloseable {
     public Requests guard(Requests broker, TopicDirectory topics) {
         return ports.mode() == SecurityMode.OFF && !audit.isOn()
                 ? broker
-                : new GuardedRequests(broker, authorizer, featureRules, topics, autoCreate, this::isPeer);
+                : new GuardedRequests(broker, hasMetadata, authorizer, featureRules, topics, autoCreate, this::isPeer);
     }
 
     /** Rechecks a feature's condition for a request, and throws if the condition rejects it. */

@@ -1,5 +1,6 @@
 package io.gokafka.broker.upgrade;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBroker;
@@ -46,14 +47,22 @@ public final class LevelGate implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LevelGate.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** Finds the running members that are older than the previous release. Blocks. */
+    public interface OldMembers {
+        /** Their IDs. */
+        List<BrokerId> find() throws InterruptedException;
+    }
+
     private final KernelServices kernel;
+    private final OldMembers oldMembers;
     private final boolean holdsLevel;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final Worker worker;
     private volatile Optional<String> obstacle = Optional.empty();
 
     /** Starts following the metadata. The gate is open on return if the stored metadata has the level already. */
-    public LevelGate(KernelServices kernel, boolean holdsLevel) {
+    public LevelGate(KernelServices kernel, boolean holdsLevel, OldMembers oldMembers) {
+        this.oldMembers = oldMembers;
         this.kernel = kernel;
         this.holdsLevel = holdsLevel;
         this.worker = Worker.of("level-gate", INTERVAL, this::pass);
@@ -83,10 +92,13 @@ public final class LevelGate implements AutoCloseable {
         return opened;
     }
 
-    /** Why the gate is closed and what to do. Empty if it is open, or until this broker has current metadata. Never blocks. */
+    /** Why the gate is closed and what to do. Empty if it is open, or if nothing shows yet that it will stay closed. Never blocks. */
     public Optional<String> reason() {
-        if (isOpen() || !kernel.metadata().isFreshSinceStart()) {
+        if (isOpen()) {
             return Optional.empty();
+        }
+        if (!kernel.metadata().isFreshSinceStart()) {
+            return obstacle; // stale metadata says nothing about the cluster's level
         }
         return Optional.of(
                 "the cluster is at feature level " + kernel.metadata().image().level()
@@ -94,13 +106,8 @@ public final class LevelGate implements AutoCloseable {
                         + obstacle.orElse("the level is raised once every broker has confirmed its version"));
     }
 
-    /** Stale metadata says nothing about the cluster's level, so the members are only polled once it is current. */
     private void pass() throws InterruptedException {
-        if (reason().isEmpty()) {
-            return;
-        }
-        Optional<String> found = obstacleIn(
-                LevelPoll.take(kernel.self(), holdsLevel, kernel.metadata().image(), kernel.peers()));
+        Optional<String> found = findObstacle();
         boolean isNew = found.isPresent() && !found.equals(obstacle);
         obstacle = found;
         if (isNew) {
@@ -108,7 +115,17 @@ public final class LevelGate implements AutoCloseable {
         }
     }
 
-    private static Optional<String> obstacleIn(LevelPoll poll) {
+    /** An old broker may be the reason why there is no metadata leader, so that check does not wait for current metadata. */
+    private Optional<String> findObstacle() throws InterruptedException {
+        List<BrokerId> old = oldMembers.find();
+        if (!old.isEmpty()) {
+            return Optional.of(old.getFirst() + " is too old for a rolling upgrade. Restart it with this version");
+        }
+        if (!kernel.metadata().isFreshSinceStart()) {
+            return Optional.empty();
+        }
+        LevelPoll poll =
+                LevelPoll.take(kernel.self(), holdsLevel, kernel.metadata().image(), kernel.peers());
         List<String> behind = poll.behind(FeatureLevel.BASE.number());
         if (!behind.isEmpty()) {
             return Optional.of(

@@ -15,6 +15,7 @@ import io.gokafka.broker.offline.StoredAddresses;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -52,11 +53,19 @@ public record LocalUpgrade(
      * @throws ConfigException if this broker must not start
      */
     public void checkMembers(ClientTransport connections, Map<BrokerId, HostPort> members) throws InterruptedException {
-        if (!directory.isClosedToOlderVersions()) {
-            Map<BrokerId, HostPort> others = new HashMap<>(members);
-            others.remove(identity.broker());
-            new VersionCheck(connections).checkMembers(identity.clusterId(), others);
-        }
+        new VersionCheck(connections).checkMembers(identity.clusterId(), toCheck(members));
+    }
+
+    /** The members that are too old and were started after {@link #checkMembers}. Unlike the other methods, this one is thread-safe. */
+    public List<BrokerId> tooOld(ClientTransport connections, Map<BrokerId, HostPort> members)
+            throws InterruptedException {
+        return new VersionCheck(connections).tooOld(identity.clusterId(), toCheck(members));
+    }
+
+    private Map<BrokerId, HostPort> toCheck(Map<BrokerId, HostPort> members) {
+        Map<BrokerId, HostPort> others = new HashMap<>(members);
+        others.remove(identity.broker());
+        return directory.isClosedToOlderVersions() ? Map.of() : others;
     }
 
     /**

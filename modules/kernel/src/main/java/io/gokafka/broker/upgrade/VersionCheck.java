@@ -15,12 +15,10 @@ import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.peer.DirectCall;
 import io.gokafka.broker.state.FeatureLevel;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,22 +45,42 @@ public record VersionCheck(ClientTransport connections) {
             "is too old for a rolling upgrade to this version. Stop all brokers, then start them with this version";
 
     /**
-     * Checks the members of this broker's cluster in parallel. An address that now belongs to another cluster is ignored.
+     * Checks the members of this broker's cluster.
      *
      * @throws ConfigException with a message that says what to do
      */
     void checkMembers(String clusterId, Map<BrokerId, HostPort> members) throws InterruptedException {
-        List<Callable<Optional<String>>> checks = new ArrayList<>();
-        new TreeMap<>(members)
-                .forEach((broker, address) -> checks.add(() -> problemAt(address, Optional.of(clusterId))
-                        .map(problem -> "broker '" + broker + "' at " + address + " " + problem)));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Future<Optional<String>> check : threads.invokeAll(checks)) {
-                check.get().ifPresent(VersionCheck::refuse);
+        problems(clusterId, members)
+                .forEach((broker, problem) ->
+                        refuse("broker '" + broker + "' at " + members.get(broker) + " " + problem));
+    }
+
+    /** The running members that are older than the previous release, sorted by ID. */
+    List<BrokerId> tooOld(String clusterId, Map<BrokerId, HostPort> members) throws InterruptedException {
+        return problems(clusterId, members).entrySet().stream()
+                .filter(found -> found.getValue().equals(TOO_OLD))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Asks all members in parallel. An address that now belongs to another cluster is ignored. */
+    private Map<BrokerId, String> problems(String clusterId, Map<BrokerId, HostPort> members)
+            throws InterruptedException {
+        Map<BrokerId, String> problems = new TreeMap<>();
+        Map<BrokerId, Future<Optional<String>>> checks = new TreeMap<>();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        members.forEach((broker, address) ->
+                checks.put(broker, threads.submit(() -> problemAt(address, Optional.of(clusterId)))));
+        try {
+            for (var check : checks.entrySet()) {
+                check.getValue().get().ifPresent(problem -> problems.put(check.getKey(), problem));
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot check the versions of the other brokers", e.getCause());
+        } finally {
+            threads.shutdownNow();
         }
+        return problems;
     }
 
     /**

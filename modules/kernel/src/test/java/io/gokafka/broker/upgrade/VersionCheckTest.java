@@ -1,6 +1,7 @@
 package io.gokafka.broker.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,12 +50,13 @@ final class VersionCheckTest {
     }
 
     @Test
-    void aServingMemberFromBeforeThePreviousReleaseIsRefused() {
+    void aServingMemberFromBeforeThePreviousReleaseIsRefused() throws InterruptedException {
         serves(CLUSTER);
         assertRefused(TOO_OLD);
         serves(CLUSTER, new Feature(Feature.LEVEL, 0, BASE - 1, BASE - 1));
         assertRefused(TOO_OLD);
         assertThrows(ConfigException.class, () -> check.checkBeforeJoin(ADDRESS));
+        assertEquals(List.of(OTHER), check.tooOld(CLUSTER, Map.of(OTHER, ADDRESS)));
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class DataDirectory implements AutoCloseable {
     private final @Nullable FileLock lock;
     private final UUID directoryId;
     private @Nullable Identity identity;
-    private boolean isClosedToOlderVersions;
+    private volatile boolean isClosedToOlderVersions;
 
     private DataDirectory(
             Path path,

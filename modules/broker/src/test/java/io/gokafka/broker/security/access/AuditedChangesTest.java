@@ -75,6 +75,7 @@ class AuditedChangesTest {
         };
         guarded = new GuardedRequests(
                 broker,
+                broker::isOpen,
                 new Authorizer(SecurityMode.REQUIRED, Set.of(), List::of, audit),
                 BuiltInRules.create(),
                 TopicDirectory.EMPTY,

@@ -110,6 +110,7 @@ final class BrokersOnlyTest {
                 .toArray(Acl[]::new);
         return new GuardedRequests(
                 broker,
+                broker::isOpen,
                 AuthorizerTest.authorizer(SecurityMode.REQUIRED, allRights),
                 BuiltInRules.create(),
                 TopicDirectory.EMPTY,

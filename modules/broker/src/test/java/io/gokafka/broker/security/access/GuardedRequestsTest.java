@@ -218,6 +218,7 @@ class GuardedRequestsTest {
         };
         return new GuardedRequests(
                 broker,
+                broker::isOpen,
                 AuthorizerTest.authorizer(mode, rules),
                 BuiltInRules.create(),
                 topics,

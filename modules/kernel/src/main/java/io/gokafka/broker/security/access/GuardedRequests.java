@@ -16,11 +16,13 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.peer.Peers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Wraps the broker with authorization. Every request from every port passes through here. */
 public final class GuardedRequests implements Requests {
     private final Requests broker;
+    private final BooleanSupplier hasMetadata;
     private final Authorizer authorizer;
     private final RequestRules rules;
     private final Predicate<RequestContext> isPeer;
@@ -28,17 +30,20 @@ public final class GuardedRequests implements Requests {
     /**
      * Guards a broker.
      *
+     * @param hasMetadata whether the broker's ACLs are current, which they can be before it is open to clients
      * @param autoCreate whether topics are created automatically on first use
      * @param isPeer whether a request carries another broker's proof
      */
     public GuardedRequests(
             Requests broker,
+            BooleanSupplier hasMetadata,
             Authorizer authorizer,
             FeatureRules features,
             TopicDirectory topics,
             boolean autoCreate,
             Predicate<RequestContext> isPeer) {
         this.broker = broker;
+        this.hasMetadata = hasMetadata;
         this.authorizer = authorizer;
         this.rules = new RequestRules(new TopicRules(topics, autoCreate), features);
         this.isPeer = isPeer;
@@ -67,7 +72,7 @@ public final class GuardedRequests implements Requests {
         boolean needsNoMetadata = request instanceof DescribeFounding
                 || request instanceof ContactBroker
                 || request instanceof InternalCall;
-        if (!broker.isOpen() && !needsNoMetadata) {
+        if (!hasMetadata.getAsBoolean() && !needsNoMetadata) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up or shutting down; try again");
         }
         session.ended().ifPresent(why -> {

@@ -38,37 +38,37 @@ public final class BrokerLogins implements Logins {
     private final List<String> mechanisms;
     private final CertificateLogins certificates;
     private final Function<SSLSession, Optional<PeerCertificate>> peers;
-    private final BooleanSupplier isOpen;
+    private final BooleanSupplier hasMetadata;
     private final Audit audit;
 
     /**
      * Creates an instance. Throws {@link ConfigException} if the settings are unusable.
      *
      * @param peers returns the certificate that the client presented in a handshake
-     * @param isOpen whether the broker has current metadata, and therefore knows the users
+     * @param hasMetadata whether the broker has current metadata, and therefore knows the users
      */
     public BrokerLogins(
             Settings settings,
             Users users,
             Function<SSLSession, Optional<PeerCertificate>> peers,
-            BooleanSupplier isOpen,
+            BooleanSupplier hasMetadata,
             Audit audit,
             InstantSource clock) {
-        this(settings, users, peers, isOpen, audit, clock, new Slowdown(System::nanoTime));
+        this(settings, users, peers, hasMetadata, audit, clock, new Slowdown(System::nanoTime));
     }
 
     BrokerLogins(
             Settings settings,
             Users users,
             Function<SSLSession, Optional<PeerCertificate>> peers,
-            BooleanSupplier isOpen,
+            BooleanSupplier hasMetadata,
             Audit audit,
             InstantSource clock,
             Slowdown slowdown) {
         this.slowdown = slowdown;
         this.users = users;
         this.peers = peers;
-        this.isOpen = isOpen;
+        this.hasMetadata = hasMetadata;
         this.audit = audit;
         boolean hasTokens = !settings.get(SecurityKeys.JWKS).isEmpty();
         tokens = hasTokens ? Optional.of(new Tokens(settings, users, clock)) : Optional.empty();
@@ -175,7 +175,7 @@ public final class BrokerLogins implements Logins {
 
     /** Clients treat "wrong password" as permanent, so a broker that may not know a user yet must not report it. */
     private void checkOpen() {
-        if (!isOpen.getAsBoolean()) {
+        if (!hasMetadata.getAsBoolean()) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up or shutting down; try again");
         }
     }

@@ -155,7 +155,7 @@ final class SchemaRulesTest {
         FeatureRules rules = new FeatureRules();
         SchemaRules.addTo(rules);
         Authorizer authorizer = new Authorizer(SecurityMode.REQUIRED, Set.of(), () -> all, audit);
-        return new GuardedRequests(broker, authorizer, rules, TopicDirectory.EMPTY, false, _ -> false);
+        return new GuardedRequests(broker, broker::isOpen, authorizer, rules, TopicDirectory.EMPTY, false, _ -> false);
     }
 
     private static String denied(Requests guarded, Request<?> request) {
