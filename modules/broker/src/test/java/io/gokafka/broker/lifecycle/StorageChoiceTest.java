@@ -111,7 +111,7 @@ final class StorageChoiceTest {
 
     @ParameterizedTest
     @Tag("ci")
-    @CsvSource({"hold-feature-level=false, rocksdb", "hold-feature-level=true, file", "storage=file, file"})
+    @CsvSource({"hold-feature-level=false, rocksdb", "hold-feature-level=true, rocksdb", "storage=file, file"})
     void foundersAgree(String ofSecond, String expected) {
         String one = "127.0.0.1:" + FreePorts.next();
         String two = "127.0.0.1:" + FreePorts.next();

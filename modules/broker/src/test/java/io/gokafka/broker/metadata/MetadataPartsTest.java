@@ -34,7 +34,7 @@ final class MetadataPartsTest {
     private static final UUID LINK = id(2);
     private static final UUID RESTORE = id(3);
     private static final List<ClusterRecord> RECORDS = List.of(
-            new ClusterRecord.LevelRaised(FeatureLevel.BASE),
+            new ClusterRecord.LevelRaised(new FeatureLevel(15)),
             new ClusterRecord.BrokerRegistered(A, 1, id(1), Map.of(), false),
             new LinkRecord.LinkSet(
                     LINK,

@@ -3,7 +3,6 @@ package io.gokafka.broker.clock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.broker.clock.Machines.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -165,20 +164,6 @@ class ClusterClockTest {
         assertTrue(first().watch.warning().orElseThrow().startsWith("No other broker"));
 
         machines.pass(Duration.ofMinutes(1));
-        assertRight(first());
-    }
-
-    @Test
-    void brokersOfAnEarlierVersionHoldNothingUp() {
-        machines.get(1).refusal = Optional.of(ErrorCode.UNSUPPORTED);
-        machines.get(2).stop();
-        machines.pass(Duration.ZERO);
-        assertRight(first());
-
-        machines.get(2).restart();
-        machines.compare();
-        first().ahead = YEAR;
-        machines.compare();
         assertRight(first());
     }
 

@@ -25,23 +25,24 @@ class SavedFilesTest {
     Path temp;
 
     @Test
-    void commentsMayHaveAnyEncoding() throws IOException {
-        assertEquals("a", rack("# caf\u00e9\r! caf\u00e9\rbroker-rack=a\r", ISO_8859_1));
+    void byteOrderMarksAndAllLineEndsAreRead() throws IOException {
+        assertEquals("a", rack("# caf\u00e9\r! caf\u00e9\rbroker-rack=a\r", UTF_8));
+        assertEquals("a", rack("\uFEFFbroker-rack=a\r\n", UTF_8));
         assertEquals("a", rack("\uFEFF# caf\u00e9\r\nbroker-rack=a\r\n", UTF_16LE));
     }
 
     @Test
-    void valueInAnotherEncodingIsRefusedWithItsLine() {
-        assertTrue(refusal("id=a\ndata-dir=caf\u00e9\n", ISO_8859_1).matches("line 2 of .* is not valid UTF-8.*"));
-        assertTrue(refusal("id=a\n", UTF_16LE).matches("line 1 of .* is not valid UTF-8.*"));
+    void anotherEncodingIsRefusedWithItsLine() {
+        assertTrue(refusal("id=a\n# caf\u00e9\n", ISO_8859_1).matches(".*line 2 of .* is not valid UTF-8.*"));
+        assertTrue(refusal("id=a\ndata-dir=caf\u00e9\n", ISO_8859_1).matches(".*line 2 of .* is not valid UTF-8.*"));
+        assertTrue(refusal("id=a\n", UTF_16LE).matches(".*line 1 of .* is not valid UTF-8.*"));
     }
 
     @Test
-    void fileOfCommentsSetsNothingInAnyEncoding() throws IOException {
+    void fileOfCommentsSetsNothing() throws IOException {
         Path system = Files.writeString(temp.resolve("system"), "id=a\n");
         Files.createDirectories(temp.resolve("conf"));
-        Files.writeString(temp.resolve("conf/gokafka.properties"), "# caf\u00e9\n", ISO_8859_1);
-
+        Files.writeString(temp.resolve("conf/gokafka.properties"), "\uFEFF# caf\u00e9\r\n");
         assertEquals(Optional.of(system), new Installation(Optional.of(temp), Optional.empty(), system).configFile());
     }
 
