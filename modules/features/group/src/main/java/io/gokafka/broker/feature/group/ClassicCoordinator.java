@@ -13,6 +13,7 @@ import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorResult;
 import io.gokafka.broker.coordinator.Decider;
+import io.gokafka.broker.feature.group.classic.ClassicClock;
 import io.gokafka.broker.feature.group.classic.ClassicDescription;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicHeapSize;
@@ -20,8 +21,7 @@ import io.gokafka.broker.feature.group.classic.ClassicLimits;
 import io.gokafka.broker.feature.group.classic.ClassicRules;
 import io.gokafka.broker.feature.group.classic.LiveGroup;
 import io.gokafka.broker.feature.group.classic.LiveGroups;
-import io.gokafka.broker.feature.group.classic.Times;
-import io.gokafka.broker.feature.group.classic.Waiters;
+import io.gokafka.broker.feature.group.classic.ParkedRequests;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.Group;
@@ -64,7 +64,7 @@ final class ClassicCoordinator {
     private final Decider<GroupsState> decider;
     private final int maxGroups;
     private final LiveGroups groups;
-    private final Waiters waiters = new Waiters();
+    private final ParkedRequests waiters = new ParkedRequests();
     private final AtomicInteger leadership = new AtomicInteger();
 
     /** Groups with a tick in progress, so that ticks do not pile up behind a slow log. */
@@ -91,7 +91,7 @@ final class ClassicCoordinator {
         this.groups = new LiveGroups(new ClassicRules(
                 settings.classic(),
                 settings.maxMembers(),
-                new Times(clock.nanos(), clock::millis),
+                new ClassicClock(clock.nanos(), clock::millis),
                 timeouts,
                 uniqueness));
     }

@@ -10,8 +10,8 @@ import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.feature.group.classic.ClassicSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.consumer.ClassicPayloads;
-import io.gokafka.broker.feature.group.consumer.Entrant;
-import io.gokafka.broker.feature.group.consumer.Introductions;
+import io.gokafka.broker.feature.group.consumer.MemberDescriptions;
+import io.gokafka.broker.feature.group.consumer.MemberUpdate;
 import io.gokafka.broker.feature.group.consumer.MembershipDecisions;
 import io.gokafka.broker.feature.group.consumer.StaticMembers;
 import io.gokafka.broker.feature.group.migration.ConsumerSubscription;
@@ -60,12 +60,12 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
             request.instanceId().ifPresent(name -> StaticMembers.check(group, name, id));
         }
         ConsumerSubscription told = subscription(group, request);
-        Entrant entrant = StaticMembers.entrant(group, id, introduced(request, caller, told));
+        MemberUpdate entrant = StaticMembers.entrant(group, id, introduced(request, caller, told));
         if (entrant.before().isEmpty()) {
             membership.checkRoom(group);
         }
         int known = entrant.before().map(Member::epoch).orElse(0);
-        Entrant.Progress progress = entrant.proceed(group, known, Optional.of(told.owned()), topics, now);
+        MemberUpdate.Progress progress = entrant.proceed(group, known, Optional.of(told.owned()), topics, now);
         Outcome<Boolean> next = migration.downgrading(group, new Outcome<>(progress.changes(), true));
         boolean rebalances =
                 next.changes().size() > progress.changes().size() && !Downgrade.keepsAssignment(group, next.changes());
@@ -121,10 +121,10 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
     }
 
     private Member introduced(JoinGroup request, RequestContext caller, ConsumerSubscription told) {
-        Identity who = Introductions.identity(caller, request.instanceId(), told.rack());
+        Identity who = MemberDescriptions.identity(caller, request.instanceId(), told.rack());
         return Member.joining(
                         who,
-                        Introductions.rebalanceTimeout(request.rebalanceTimeout()),
+                        MemberDescriptions.rebalanceTimeout(request.rebalanceTimeout()),
                         Subscription.to(Upgrade.valid(told.topics())))
                 .speakingClassic(new ClassicTraits(request.sessionTimeout(), request.protocols()));
     }

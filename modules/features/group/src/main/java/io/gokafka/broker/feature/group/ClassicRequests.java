@@ -30,7 +30,7 @@ final class ClassicRequests {
     private final GroupWriter writer;
     private final ClassicCoordinator classic;
     private final ClassicMembers members;
-    private final Leaving leaving;
+    private final LeaveDecisions leaving;
     private final Sessions sessions;
     private final CoordinatorClock clock;
     private final Supplier<String> uniqueness;
@@ -43,7 +43,7 @@ final class ClassicRequests {
     ClassicRequests(
             GroupWriter writer,
             ClassicMembers members,
-            Leaving leaving,
+            LeaveDecisions leaving,
             Sessions sessions,
             CoordinatorClock clock,
             Supplier<String> uniqueness) {

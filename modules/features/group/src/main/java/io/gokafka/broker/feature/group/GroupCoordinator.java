@@ -128,13 +128,13 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.descriptions = new Descriptions(classic);
         this.sessions = new Sessions(clock, heartbeats::sessionTimeout);
         ClassicMembers members = new ClassicMembers(topics, settings, membership, migration);
-        this.classicRequests =
-                new ClassicRequests(writer, members, new Leaving(membership, migration), sessions, clock, uniqueness);
+        this.classicRequests = new ClassicRequests(
+                writer, members, new LeaveDecisions(membership, migration), sessions, clock, uniqueness);
         this.maintenance = new Maintenance(
                 writer,
                 membership,
                 migration,
-                new OffsetUpkeep(topics, settings, checks, clock),
+                new OffsetExpiration(topics, settings, checks, clock),
                 sessions,
                 clock,
                 timeouts);
@@ -161,7 +161,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
      */
     public CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, RequestContext caller) {
         return ERRORS.translate(() -> {
-            Limits.check(request);
+            RequestLimits.check(request);
             String group = request.group();
             String member = request.memberId();
             sessions.heard(group, member);
@@ -231,8 +231,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Joins a classic group. See {@link ClassicCoordinator#join} for the errors. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         return ERRORS.translate(() -> {
-            Limits.checkGroup(request.group());
-            Reasons.joins(request, caller);
+            RequestLimits.checkGroup(request.group());
+            ReasonLog.joins(request, caller);
             return classicRequests.join(request, caller);
         });
     }
@@ -240,7 +240,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Requests a classic member's assignment. See {@link ClassicCoordinator#sync} for the errors. */
     public CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
         return ERRORS.translate(() -> {
-            Limits.checkGroup(request.group());
+            RequestLimits.checkGroup(request.group());
             return classicRequests.sync(request);
         });
     }
@@ -248,7 +248,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Handles a classic member's heartbeat. See {@link ClassicCoordinator#heartbeat} for the errors. */
     public CompletableFuture<ClassicHeartbeat.Result> classicHeartbeat(ClassicHeartbeat request) {
         return ERRORS.translate(() -> {
-            Limits.checkGroup(request.group());
+            RequestLimits.checkGroup(request.group());
             return classicRequests.heartbeat(request);
         });
     }
@@ -256,9 +256,9 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Removes members from a group and logs their reasons. The response has a result for each. */
     public CompletableFuture<LeaveGroup.Result> leave(LeaveGroup request, RequestContext caller) {
         return ERRORS.translate(() -> {
-            Limits.checkGroup(request.group());
+            RequestLimits.checkGroup(request.group());
             return classicRequests.leave(request).thenApply(result -> {
-                Reasons.left(request, result, caller);
+                ReasonLog.left(request, result, caller);
                 return result;
             });
         });
@@ -274,7 +274,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
      */
     public CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, RequestContext caller) {
         return ERRORS.translate(() -> {
-            Limits.check(request);
+            RequestLimits.check(request);
             return request.transaction()
                     .map(transaction -> transactional.commit(request, transaction, caller))
                     .orElseGet(() -> writer.askedBy(caller)
@@ -299,8 +299,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /** This replica's pending transactional offsets. The read is unconfirmed, so some may have ended and others may be missing. */
-    public CompletableFuture<List<WaitingOffsets>> waitingOffsets() {
-        return operations.readUnconfirmed(WaitingOffsets::in);
+    public CompletableFuture<List<TransactionOffsets>> waitingOffsets() {
+        return operations.readUnconfirmed(TransactionOffsets::in);
     }
 
     GroupWriter writer() {
@@ -331,7 +331,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     CompletableFuture<Boolean> importOffsets(
             String name, OffsetImport wanted, OffsetImport.Source source, Runnable admit) {
         return ERRORS.translate(() -> {
-            Limits.check(new CommitOffsets(name, Optional.empty(), wanted.put()));
+            RequestLimits.check(new CommitOffsets(name, Optional.empty(), wanted.put()));
             return writer.decide(name, group -> {
                 admit.run();
                 return offsets.importOffsets(group, wanted, source, clock.millis());
@@ -347,7 +347,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Deletes offsets. Fails with {@code UNKNOWN_GROUP}, or with {@code GROUP_NOT_EMPTY} if the members' subscriptions are unknown. */
     public CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request) {
         return ERRORS.translate(() -> {
-            Limits.check(request);
+            RequestLimits.check(request);
             return writer.decide(request.group(), group -> removal.delete(group, request));
         });
     }
@@ -382,7 +382,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     CompletableFuture<DeleteGroup.Result> delete(
             DeleteGroup request, Function<String, CompletableFuture<Void>> deleteShareState) {
         return ERRORS.translate(() -> {
-            Limits.checkSimpleGroup(request.group());
+            RequestLimits.checkSimpleGroup(request.group());
             String name = request.group();
             return operations
                     .readUnconfirmed(state -> state.group(name).isShare())
@@ -422,7 +422,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     /** Reads are linearizable, so a deposed leader must not respond. */
     private <T> CompletableFuture<T> query(String name, Function<Group, T> query) {
         return ERRORS.translate(() -> {
-            Limits.checkSimpleGroup(name);
+            RequestLimits.checkSimpleGroup(name);
             return operations.readConfirmed(state -> query.apply(state.group(name)));
         });
     }

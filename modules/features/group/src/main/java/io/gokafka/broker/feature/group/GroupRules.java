@@ -35,7 +35,7 @@ final class GroupRules {
     private GroupRules() {}
 
     static void addTo(FeatureRules rules) {
-        Resets resets = new Resets();
+        ResetDetector resets = new ResetDetector();
         rules.add(FindCoordinator.class, (r, who) -> describes(who, r.group()).ask(r));
         rules.add(JoinGroup.class, (r, who) -> reads(who, r.group()).ask(r));
         rules.add(SyncGroup.class, (r, who) -> reads(who, r.group()).ask(r));
@@ -100,7 +100,8 @@ final class GroupRules {
                         result.assignment().map(who::visible)));
     }
 
-    private static CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, Caller who, Resets resets) {
+    private static CompletableFuture<CommitOffsets.Result> commit(
+            CommitOffsets request, Caller who, ResetDetector resets) {
         request.transaction()
                 .ifPresent(in -> who.needs(
                         Right.transaction(Operation.WRITE, in.transaction().transactionalId())));
@@ -117,7 +118,8 @@ final class GroupRules {
                         .thenApply(result -> new CommitOffsets.Result(both(refused, result.failures())));
     }
 
-    private static CompletableFuture<CommitOffsets.Result> store(CommitOffsets request, Caller who, Resets resets) {
+    private static CompletableFuture<CommitOffsets.Result> store(
+            CommitOffsets request, Caller who, ResetDetector resets) {
         if (who.isAudited()) {
             audit(request, who, resets);
         }
@@ -125,7 +127,7 @@ final class GroupRules {
     }
 
     /** A reset that moves offsets forward can look like progress, so progress without a member is audited too. */
-    private static void audit(CommitOffsets request, Caller who, Resets resets) {
+    private static void audit(CommitOffsets request, Caller who, ResetDetector resets) {
         Right right = Right.group(Operation.READ, request.group());
         if (request.member().filter(member -> member.epoch() >= 0).isPresent()
                 || request.transaction().isPresent()) {

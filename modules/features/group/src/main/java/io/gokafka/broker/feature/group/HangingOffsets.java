@@ -36,7 +36,7 @@ public final class HangingOffsets {
     /** Each query makes all brokers list their producers. */
     private static final Duration NEXT_QUESTION = Duration.ofSeconds(30);
 
-    private record Found(GroupCoordinator coordinator, WaitingOffsets waiting) {
+    private record Found(GroupCoordinator coordinator, TransactionOffsets waiting) {
         Transaction transaction() {
             return waiting.transaction();
         }
@@ -89,7 +89,7 @@ public final class HangingOffsets {
         return all;
     }
 
-    private static List<WaitingOffsets> waitingIn(GroupCoordinator coordinator) throws InterruptedException {
+    private static List<TransactionOffsets> waitingIn(GroupCoordinator coordinator) throws InterruptedException {
         try {
             return coordinator.waitingOffsets().get();
         } catch (ExecutionException e) {
@@ -129,8 +129,8 @@ public final class HangingOffsets {
 
     private static void report(Found found, Fate fate) {
         if (fate == Fate.FORGOTTEN) {
-            for (WaitingOffsets.Offset each : found.waiting.offsets()) {
-                LOG.log(Level.WARNING, WaitingOffsets.dropped(each.group(), each.partition(), each.offset()));
+            for (TransactionOffsets.Offset each : found.waiting.offsets()) {
+                LOG.log(Level.WARNING, TransactionOffsets.dropped(each.group(), each.partition(), each.offset()));
             }
         } else {
             LOG.log(

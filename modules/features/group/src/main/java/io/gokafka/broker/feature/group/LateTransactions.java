@@ -60,7 +60,7 @@ final class LateTransactions {
             if (pending.transaction() < own) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        WaitingOffsets.dropped(
+                        TransactionOffsets.dropped(
                                 group.name(),
                                 partition,
                                 pending.offset().offset().offset()));

@@ -41,7 +41,7 @@ final class Maintenance {
     private final StateOperations<GroupsState> operations;
     private final MembershipDecisions membership;
     private final Migration migration;
-    private final OffsetUpkeep upkeep;
+    private final OffsetExpiration upkeep;
     private final Sessions sessions;
     private final CoordinatorClock clock;
     private final MemberTimeouts timeouts;
@@ -59,7 +59,7 @@ final class Maintenance {
             GroupWriter writer,
             MembershipDecisions membership,
             Migration migration,
-            OffsetUpkeep upkeep,
+            OffsetExpiration upkeep,
             Sessions sessions,
             CoordinatorClock clock,
             MemberTimeouts timeouts) {

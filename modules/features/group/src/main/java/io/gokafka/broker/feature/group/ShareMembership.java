@@ -77,7 +77,7 @@ final class ShareMembership {
 
     CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(
             ShareGroupHeartbeat request, RequestContext caller, Runnable beforeCreation) {
-        Limits.check(request);
+        RequestLimits.check(request);
         ShareGroupConfig config = configs.apply(request.group());
         MemberKey key = new MemberKey(request.group(), request.memberId());
         // A slow decision must not time the member out.
@@ -111,7 +111,7 @@ final class ShareMembership {
 
     /** Fails with {@code UNKNOWN_GROUP} unless the share group exists. */
     CompletableFuture<Void> require(String name) {
-        Limits.checkGroup(name);
+        RequestLimits.checkGroup(name);
         return writer.operations()
                 .readConfirmed(state -> {
                     requireShareGroup(state.group(name));
@@ -122,7 +122,7 @@ final class ShareMembership {
 
     /** Records partitions that no member is fetching from. Additional members get them with their next heartbeats. */
     CompletableFuture<Void> reportStalled(String name, List<TopicPartition> partitions) {
-        Limits.checkGroup(name);
+        RequestLimits.checkGroup(name);
         ShareGroupConfig config = configs.apply(name);
         return writer.operations()
                 .readUnconfirmed(state -> {
@@ -151,7 +151,7 @@ final class ShareMembership {
 
     /** Creates the group if it is missing, subject to the same limits as a join. */
     CompletableFuture<Void> create(String name, RequestContext caller, Runnable beforeCreation) {
-        Limits.checkGroup(name);
+        RequestLimits.checkGroup(name);
         return writer.askedBy(caller)
                 .decide(name, group -> {
                     if (group.isShare()) {
@@ -165,7 +165,7 @@ final class ShareMembership {
 
     /** Runs an operation on a group without members, and rejects new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
-        Limits.checkGroup(name);
+        RequestLimits.checkGroup(name);
         closed.merge(name, 1, Integer::sum);
         return writer.decide(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group))
                 .thenCompose(_ -> operation.get())
@@ -174,7 +174,7 @@ final class ShareMembership {
 
     /** Like {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
     <T> CompletableFuture<T> changeOrdering(String name, Supplier<CompletableFuture<T>> change) {
-        Limits.checkGroup(name);
+        RequestLimits.checkGroup(name);
         return fence.around(name, this::checkNoWorkers, change);
     }
 

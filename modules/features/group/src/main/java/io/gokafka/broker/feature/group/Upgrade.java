@@ -8,7 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.classic.ClassicMember;
 import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.feature.group.consumer.Introductions;
+import io.gokafka.broker.feature.group.consumer.MemberDescriptions;
 import io.gokafka.broker.feature.group.migration.ConsumerAssignment;
 import io.gokafka.broker.feature.group.migration.ConsumerSubscription;
 import io.gokafka.broker.feature.group.state.ClassicTraits;
@@ -91,7 +91,7 @@ record Upgrade(Topics topics, GroupSettings settings) {
             Identity who = new Identity(member.clientId(), member.remote(), member.instanceId(), wants.rack());
             return Member.joining(
                             who,
-                            Introductions.rebalanceTimeout(member.rebalanceTimeout()),
+                            MemberDescriptions.rebalanceTimeout(member.rebalanceTimeout()),
                             Subscription.to(valid(wants.topics())))
                     .speakingClassic(new ClassicTraits(member.sessionTimeout(), protocols))
                     .withPartitions(assigned, PartitionSets.NONE)

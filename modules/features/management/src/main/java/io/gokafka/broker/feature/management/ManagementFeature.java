@@ -28,10 +28,10 @@ import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.feature.contract.TieringReport;
 import io.gokafka.broker.feature.management.console.Backend;
+import io.gokafka.broker.feature.management.console.BrowserSessions;
 import io.gokafka.broker.feature.management.console.CheckConsoleSession;
 import io.gokafka.broker.feature.management.console.SchemaCache;
 import io.gokafka.broker.feature.management.console.Site;
-import io.gokafka.broker.feature.management.console.Visits;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.feature.management.incident.PauseWatch;
 import io.gokafka.broker.feature.management.metrics.HealthMetrics;
@@ -215,7 +215,7 @@ public final class ManagementFeature implements BrokerFeature {
                     clock,
                     concerns,
                     schemas,
-                    new Visits(
+                    new BrowserSessions(
                             kernel.self(),
                             kernel.directory()::brokers,
                             (broker, request) -> CheckConsoleSession.KIND.ask(

@@ -19,11 +19,11 @@ import java.util.function.LongSupplier;
 final class LocalSizes {
     private static final Duration FRESH = Duration.ofSeconds(10);
 
-    private record Told(Map<String, PrefixSize> sizes, long atNanos) {}
+    private record Totals(Map<String, PrefixSize> sizes, long atNanos) {}
 
     private final Kernel kernel;
     private final LongSupplier nanos;
-    private volatile Told told = new Told(Map.of(), 0);
+    private volatile Totals told = new Totals(Map.of(), 0);
 
     LocalSizes(Kernel kernel, LongSupplier nanos) {
         this.kernel = kernel;
@@ -31,7 +31,7 @@ final class LocalSizes {
     }
 
     void remember(Map<String, PrefixSize> sizes) {
-        told = new Told(sizes, nanos.getAsLong());
+        told = new Totals(sizes, nanos.getAsLong());
     }
 
     /** The last known size in bytes. The metadata may show a full prefix before the next totals arrive. */
@@ -43,7 +43,7 @@ final class LocalSizes {
 
     /** How many of a prefix's partitions have no recent size. */
     int unmeasured(Prefix prefix, int partitions) {
-        Told last = told;
+        Totals last = told;
         PrefixSize size = last.sizes().get(prefix.name());
         return size == null || nanos.getAsLong() - last.atNanos() > FRESH.toNanos()
                 ? partitions

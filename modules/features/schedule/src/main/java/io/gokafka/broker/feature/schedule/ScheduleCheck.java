@@ -26,9 +26,9 @@ final class ScheduleCheck implements AppendCheck {
     private final DeliveryServices services;
     private final Schedulers schedulers;
     private final StateLimit limit;
-    private final RecentRefusals refusals;
+    private final RecentRejections refusals;
 
-    ScheduleCheck(DeliveryServices services, Schedulers schedulers, StateLimit limit, RecentRefusals refusals) {
+    ScheduleCheck(DeliveryServices services, Schedulers schedulers, StateLimit limit, RecentRejections refusals) {
         this.refusals = refusals;
         this.services = services;
         this.schedulers = schedulers;

@@ -94,7 +94,7 @@ public final class ScheduleFeature implements BrokerFeature {
 
         StateLimit limit = new StateLimit(LIMIT, services.budget()::usedRatio, services.budget()::describeLargestTeam);
         context.kernel().metadata().fairShares().countHeap(services.budget()::heapBytes);
-        RecentRefusals refusals = new RecentRefusals();
+        RecentRejections refusals = new RecentRejections();
         context.addLimit(limit);
         context.addAppendCheck(
                 List.of(ScheduledRecords.TARGET), new ScheduleCheck(services, schedulers, limit, refusals));

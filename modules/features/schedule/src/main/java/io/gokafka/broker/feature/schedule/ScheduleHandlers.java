@@ -15,9 +15,9 @@ import io.gokafka.broker.feature.schedule.delivery.DeliveryServices;
 import io.gokafka.broker.feature.schedule.delivery.ScheduleStatus;
 import io.gokafka.broker.feature.schedule.delivery.Scheduler;
 import io.gokafka.broker.feature.schedule.delivery.Schedulers;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
+import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
-import io.gokafka.broker.feature.schedule.index.Waiting;
-import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.text.Printable;
@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Handles {@link ListSchedules} and {@link CancelSchedule}. Thread-safe; blocks. */
-record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, RecentRefusals refusals) {
+record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, RecentRejections refusals) {
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(10);
 
     ListSchedules.Result list(ListSchedules request) throws InterruptedException {
@@ -41,8 +41,8 @@ record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, Recent
         }
         ClusterImage.Topic topic = scheduleTopic(request.topic(), request.partition());
         Scheduler scheduler = provenLeader(topic, request.partition());
-        WaitingRecords.Listed page = request.key().isPresent()
-                ? new WaitingRecords.Listed(
+        PendingRecords.Listed page = request.key().isPresent()
+                ? new PendingRecords.Listed(
                         scheduler.waiting().find(request.key().get()).record().stream()
                                 .toList(),
                         false)
@@ -58,11 +58,11 @@ record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, Recent
                 refusals.of(status.partition()));
     }
 
-    private List<ListSchedules.Schedule> describe(ScheduleLog log, List<Waiting> records) {
+    private List<ListSchedules.Schedule> describe(ScheduleLog log, List<PendingRecord> records) {
         try (var _ = services.reserve(records)) {
             Map<Long, Record> content = log.load(records);
             List<ListSchedules.Schedule> schedules = new ArrayList<>();
-            for (Waiting waiting : records) {
+            for (PendingRecord waiting : records) {
                 Record record = content.get(waiting.offset());
                 if (record == null) {
                     throw new RequestException(
@@ -84,7 +84,7 @@ record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, Recent
         ClusterImage.Topic topic = scheduleTopic(request.topic(), request.partition());
         Scheduler scheduler = provenLeader(topic, request.partition());
         BooleanSupplier hasDelivered = scheduler.watchDeliveries();
-        WaitingRecords.Found found = scheduler.waiting().find(request.key());
+        PendingRecords.Found found = scheduler.waiting().find(request.key());
         RecordBatch tombstone = RecordBatchBuilder.single(kernel.clock().millis(), request.key(), null, List.of());
         var _ = kernel.caller()
                 .ask(

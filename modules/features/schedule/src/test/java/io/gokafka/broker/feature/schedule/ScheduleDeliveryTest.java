@@ -16,9 +16,9 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.schedule.index.IndexBudget;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
+import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
-import io.gokafka.broker.feature.schedule.index.Waiting;
-import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.tck.consensus.Await;
@@ -243,7 +243,7 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
     void anIndexThatHasMissedARemovedTombstoneIsReadAgain() throws InterruptedException {
         createBoth("delete.retention.ms=0", "max.compaction.lag.ms=1", "min.cleanable.dirty.ratio=0");
         send(at(future, "cancelled", "v"), at(future, "kept", "v"));
-        try (WaitingRecords lagging = secondIndex(MAX_WAITING)) {
+        try (PendingRecords lagging = secondIndex(MAX_WAITING)) {
             assertEquals(2, lagging.update().waiting());
             long offset = ask(produce(0, tombstone("cancelled"))).baseOffset();
             Partition log = partition(later);
@@ -271,11 +271,11 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
                 .forEach(some -> send(some.toArray(Record[]::new)));
 
         List<Long> found = new ArrayList<>();
-        try (WaitingRecords small = secondIndex(100)) {
+        try (PendingRecords small = secondIndex(100)) {
             while (small.update().waiting() > 0) {
                 assertTrue(small.summary().waiting() - small.summary().dropped() <= 300);
                 List<Long> due = small.due(Long.MAX_VALUE, 150).stream()
-                        .map(Waiting::due)
+                        .map(PendingRecord::due)
                         .toList();
                 found.addAll(due);
                 send(due.stream().map(time -> tombstone(time.toString())).toArray(Record[]::new));
@@ -285,8 +285,8 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
     }
 
     /** An index beside the scheduler's, which reads only when the test asks. */
-    private WaitingRecords secondIndex(int limit) {
-        return new WaitingRecords(
+    private PendingRecords secondIndex(int limit) {
+        return new PendingRecords(
                 new ScheduleLog(partition(later), MemoryAccount.HEAP.pooled("test", 1 << 20)),
                 new IndexBudget(limit, FairShare.NONE));
     }

@@ -28,12 +28,12 @@ final class KnownSchemas implements SchemaDirectory {
     /** How long a replica gets to replay a deletion that went through its broker. */
     private static final Duration AFTER_DELETION = Duration.ofSeconds(2);
 
-    private record Told(DescribeSchema.Result schema, long atNanos) {}
+    private record Cached(DescribeSchema.Result schema, long atNanos) {}
 
     private final LocalPartitions hosted;
     private final RegistryLeader leader;
     private final LongSupplier nanoTime;
-    private final BoundedCache<SchemaKey, Told> told = new BoundedCache<>(CACHED_CHARACTERS);
+    private final BoundedCache<SchemaKey, Cached> told = new BoundedCache<>(CACHED_CHARACTERS);
     private volatile long deletedAtNanos;
 
     KnownSchemas(LocalPartitions hosted, RegistryLeader leader, LongSupplier nanoTime) {
@@ -48,7 +48,7 @@ final class KnownSchemas implements SchemaDirectory {
         return replicated(key)
                 .or(() -> told.get(key)
                         .filter(each -> isWithin(FRESH, each.atNanos()))
-                        .map(Told::schema));
+                        .map(Cached::schema));
     }
 
     @Override
@@ -90,7 +90,7 @@ final class KnownSchemas implements SchemaDirectory {
             return confirm(key, context);
         } catch (RequestException e) {
             DescribeSchema.Result recalled =
-                    replicated(key).or(() -> told.get(key).map(Told::schema)).orElseThrow(() -> e);
+                    replicated(key).or(() -> told.get(key).map(Cached::schema)).orElseThrow(() -> e);
             remember(key, recalled); // otherwise every lookup would wait for the leader
             return Optional.of(recalled);
         }
@@ -120,7 +120,7 @@ final class KnownSchemas implements SchemaDirectory {
                     + schema.versions().stream()
                             .mapToLong(each -> StoredSchema.bytesOf(each.subject()))
                             .sum();
-            told.put(key, new Told(schema, nanoTime.getAsLong()), weight);
+            told.put(key, new Cached(schema, nanoTime.getAsLong()), weight);
         }
     }
 

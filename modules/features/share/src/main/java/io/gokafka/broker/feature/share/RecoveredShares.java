@@ -33,7 +33,7 @@ final class RecoveredShares {
     private RecoveredShares() {}
 
     /** Blocks, but sends no request for a partition that was never recovered. */
-    static void rewind(ShareState.Key key, LocalPartition hosted, ShareCoordinators calls) throws InterruptedException {
+    static void rewind(ShareState.Key key, LocalPartition hosted, CoordinatorClient calls) throws InterruptedException {
         List<DescribeLeaders.Recovery> recoveries = recoveries(hosted);
         if (recoveries.isEmpty()) {
             return;

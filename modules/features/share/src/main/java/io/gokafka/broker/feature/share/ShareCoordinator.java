@@ -62,7 +62,7 @@ final class ShareCoordinator implements Coordinator {
         this.image = image;
     }
 
-    /** {@link ShareUpkeep} does the periodic work, because that involves requests to other brokers. */
+    /** {@link ShareMaintenance} does the periodic work, because that involves requests to other brokers. */
     @Override
     public CompletableFuture<Void> tick() {
         return CompletableFuture.completedFuture(null);

@@ -109,7 +109,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 kernel,
                 settings,
                 clock,
-                new ShareCoordinators(kernel, coordinators),
+                new CoordinatorClient(kernel, coordinators),
                 budget,
                 SourcePositions.of(context));
         FairShare fair = kernel.metadata().fairShares().of(ResourceType.GROUP).ignoringHeap();
@@ -117,7 +117,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
         ShareQueues queues = new ShareQueues(services, fair);
         QueueMeter meter = new QueueMeter(services, queues);
         ShareOffsets offsets = new ShareOffsets(services, groups, meter);
-        ShareUpkeep upkeep = new ShareUpkeep(services, coordinators, meter);
+        ShareMaintenance upkeep = new ShareMaintenance(services, coordinators, meter);
         DeadLetters deadLetters = new DeadLetters(services, context.appendChecks());
 
         RequestRouter router = context.requests();
@@ -138,12 +138,12 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
             queues.tick();
             deadLetters.tick(queues.all());
         }));
-        context.addJob(Worker.of("share-upkeep", ShareUpkeep.INTERVAL, upkeep::look));
+        context.addJob(Worker.of("share-upkeep", ShareMaintenance.INTERVAL, upkeep::look));
         context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
         context.addJob(
                 Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
-        context.addJob(
-                Worker.of("share-topics", ShareUpkeep.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
+        context.addJob(Worker.of(
+                "share-topics", ShareMaintenance.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
         PortableStates.of(context)
                 .add(new QueueState(
                         kernel.caller(),

@@ -324,7 +324,7 @@ final class ShareQueue {
     /** Completes if the stored state still has this queue's epoch and term, and otherwise closes the queue. */
     CompletableFuture<Boolean> verify() {
         lastUsed = services.nanos();
-        return send(look(partition -> new Storing(new SharePartition.Change(List.of()), List.of(), partition)));
+        return send(look(partition -> new PendingWrite(new SharePartition.Change(List.of()), List.of(), partition)));
     }
 
     private CompletableFuture<Boolean> store(Function<SharePartition, SharePartition.Change> decide) {
@@ -333,7 +333,8 @@ final class ShareQueue {
 
     private CompletableFuture<Boolean> store(
             Function<SharePartition, SharePartition.Change> decide, Supplier<List<KeyLines.Run>> held) {
-        Storing storing = look(partition -> new Storing(decide.apply(partition), dispatcher.toStore(held), partition));
+        PendingWrite storing =
+                look(partition -> new PendingWrite(decide.apply(partition), dispatcher.toStore(held), partition));
         if (storing.write.ranges().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -342,7 +343,7 @@ final class ShareQueue {
         return answer;
     }
 
-    private CompletableFuture<Boolean> send(Storing storing) {
+    private CompletableFuture<Boolean> send(PendingWrite storing) {
         lastWritten = services.nanos();
         writer.add(storing);
         return storing.answer;
@@ -371,12 +372,12 @@ final class ShareQueue {
     }
 
     /** A change that is being written. Created under the lock. */
-    private final class Storing implements StateWriter.Pending {
+    private final class PendingWrite implements StateWriter.Pending {
         private final SharePartition.Change change;
         private final Write write;
         private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
 
-        Storing(SharePartition.Change change, List<Range> locks, SharePartition partition) {
+        PendingWrite(SharePartition.Change change, List<Range> locks, SharePartition partition) {
             this.change = change;
             this.write = new Write(
                     key,

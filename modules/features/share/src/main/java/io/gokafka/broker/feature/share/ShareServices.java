@@ -48,7 +48,7 @@ final class ShareServices {
     private final Kernel kernel;
     private final ShareSettings settings;
     private final CoordinatorClock clock;
-    private final ShareCoordinators calls;
+    private final CoordinatorClient calls;
     private final StateBudget stored;
     private final SourcePositions sources;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
@@ -60,7 +60,7 @@ final class ShareServices {
             Kernel kernel,
             ShareSettings settings,
             CoordinatorClock clock,
-            ShareCoordinators calls,
+            CoordinatorClient calls,
             StateBudget stored,
             SourcePositions sources) {
         this.sources = sources;
@@ -83,7 +83,7 @@ final class ShareServices {
         return clock;
     }
 
-    ShareCoordinators calls() {
+    CoordinatorClient calls() {
         return calls;
     }
 

@@ -176,7 +176,7 @@ final class StateWriter {
             }
         }
         try {
-            Thread.sleep(ShareCoordinators.PAUSE);
+            Thread.sleep(CoordinatorClient.PAUSE);
         } catch (InterruptedException _) {
             // Senders are never interrupted. If one is, it just skips the backoff.
         }

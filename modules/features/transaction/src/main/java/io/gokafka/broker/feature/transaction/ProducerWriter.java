@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param maxIds the maximum number of producers in the partition
  * @param client the caller
  */
-record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds, RequestContext client) {
+record ProducerWriter(Decider<TransactionsState> decider, MarkerTracker ends, int maxIds, RequestContext client) {
     /** The writer for a request that may add a transactional ID. */
     ProducerWriter askedBy(RequestContext caller) {
         return new ProducerWriter(decider, ends, maxIds, caller);

@@ -46,11 +46,11 @@ public final class TransactionCoordinator implements Coordinator {
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
     private final LongPredicate isFromBeforeRecovery;
-    private final Ends ends;
+    private final MarkerTracker ends;
     private final ProducerWriter writer;
-    private final Joining joining;
+    private final JoinDecisions joining;
     private final JoinQueue joins = new JoinQueue(this::decide);
-    private final Upkeep upkeep;
+    private final TransactionMaintenance upkeep;
     private final CommitHold hold = new CommitHold();
     private final LongSupplier leading;
 
@@ -66,10 +66,10 @@ public final class TransactionCoordinator implements Coordinator {
         this.settings = services.settings();
         this.clock = services.clock();
         this.isFromBeforeRecovery = services.isFromBeforeRecovery();
-        this.ends = new Ends(services.markers(), services.topics(), leading);
+        this.ends = new MarkerTracker(services.markers(), services.topics(), leading);
         this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds(), RequestContext.LOCAL);
-        this.joining = new Joining(services.topics());
-        this.upkeep = new Upkeep(operations, ends, settings, clock, leading);
+        this.joining = new JoinDecisions(services.topics());
+        this.upkeep = new TransactionMaintenance(operations, ends, settings, clock, leading);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class TransactionCoordinator implements Coordinator {
                             () -> writer.askedBy(caller)
                                     .decide(
                                             request.id(),
-                                            (producer, fresh) -> Initialization.decide(
+                                            (producer, fresh) -> InitDecisions.decide(
                                                     producer, request, fresh, isFromBeforeRecovery, now()),
                                             newId)
                                     .thenApply(identity -> identity.orElseThrow(TransactionCoordinator::abortedFirst)))
@@ -122,7 +122,7 @@ public final class TransactionCoordinator implements Coordinator {
             RequestChecks.checkId(request.transactionalId());
             Supplier<CompletableFuture<EndTransaction.Result>> decide = () -> writer.decide(
                     request.transactionalId(),
-                    (producer, fresh) -> Ending.decide(producer, request, fresh, now()),
+                    (producer, fresh) -> EndDecisions.decide(producer, request, fresh, now()),
                     newId);
             return retryWhileBusy(request.transactionalId(), request.commits() ? () -> hold.pass(decide) : decide);
         });

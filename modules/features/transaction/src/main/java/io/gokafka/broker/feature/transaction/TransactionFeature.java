@@ -102,7 +102,7 @@ public record TransactionFeature(Function<Kernel, CoordinatorClock> clocks) impl
                 ClusterGeneration.of(kernel.directory().clusterId()).isRecovered();
         Duration interval = isRecovered ? HangingTransactions.AFTER_RECOVERY : HANGING_INTERVAL;
         context.addJob(Worker.of("hanging-transactions", interval, hanging::look));
-        context.provide(TransactionCheck.class, new TransactionQuestions(kernel.self(), coordinators, kernel.peers()));
+        context.provide(TransactionCheck.class, new TransactionVerifier(kernel.self(), coordinators, kernel.peers()));
         context.provide(TransactionOutcomes.class, known);
     }
 }

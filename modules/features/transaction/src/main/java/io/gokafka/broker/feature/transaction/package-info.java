@@ -5,12 +5,12 @@
  * __transaction_state} partition.
  *
  * <ul>
- *   <li>{@code Initialization}, {@code Joining} and {@code Ending} decide what a producer may do, as functions of its stored state ({@link
+ *   <li>{@code InitDecisions}, {@code JoinDecisions} and {@code EndDecisions} decide what a producer may do, as functions of its stored state ({@link
  *       io.gokafka.broker.feature.transaction.TransactionalProducer})
  *   <li>{@code ProducerWriter} stores the decision and responds
- *   <li>{@code Ends} and {@link io.gokafka.broker.feature.transaction.MarkerSender} send the markers until each partition has written its
+ *   <li>{@code MarkerTracker} and {@link io.gokafka.broker.feature.transaction.MarkerSender} send the markers until each partition has written its
  *       own
- *   <li>{@code Upkeep} does the background work: it finishes the previous coordinator's transactions, aborts timed-out ones and expires IDs
+ *   <li>{@code TransactionMaintenance} does the background work: it finishes the previous coordinator's transactions, aborts timed-out ones and expires IDs
  * </ul>
  *
  * <p>Partitions and groups verify that they are part of a transaction through {@link io.gokafka.broker.partition.write.TransactionCheck}.

@@ -106,8 +106,8 @@ final class DecisionsTest {
         TransactionalProducer stored = producer(state);
         EndTransaction renewing = new EndTransaction(ID, asking(who), commits, true);
         EndTransaction keeping = new EndTransaction(ID, asking(who), commits, false);
-        assertEquals(second, outcome(stored, p -> Ending.decide(p, renewing, NO_ID, NOW)));
-        assertEquals(first, outcome(stored, p -> Ending.decide(p, keeping, NO_ID, NOW)));
+        assertEquals(second, outcome(stored, p -> EndDecisions.decide(p, renewing, NO_ID, NOW)));
+        assertEquals(first, outcome(stored, p -> EndDecisions.decide(p, keeping, NO_ID, NOW)));
     }
 
     @ParameterizedTest
@@ -131,7 +131,7 @@ final class DecisionsTest {
     void instancesThatBeginOrGoOn(TransactionState state, String who, String expected) {
         Optional<ProducerIdentity> current = who.equals("nobody") ? Optional.empty() : Optional.of(asking(who));
         InitProducer.Transactional request = new InitProducer.Transactional(ID, TIMEOUT, current);
-        assertEquals(expected, outcome(producer(state), p -> Initialization.decide(p, request, NO_ID, NOW)));
+        assertEquals(expected, outcome(producer(state), p -> InitDecisions.decide(p, request, NO_ID, NOW)));
     }
 
     @Test
@@ -140,13 +140,13 @@ final class DecisionsTest {
         InitProducer.Transactional another = new InitProducer.Transactional(ID, TIMEOUT, Optional.empty());
         InitProducer.Transactional same = new InitProducer.Transactional(ID, TIMEOUT, Optional.of(PRESENT));
 
-        TransactionalProducer taken = change(Initialization.decide(Optional.of(stored), another, NO_ID, NOW));
-        assertThrows(RequestException.class, () -> Initialization.decide(Optional.of(taken), same, NO_ID, NOW));
+        TransactionalProducer taken = change(InitDecisions.decide(Optional.of(stored), another, NO_ID, NOW));
+        assertThrows(RequestException.class, () -> InitDecisions.decide(Optional.of(taken), same, NO_ID, NOW));
 
-        TransactionalProducer gone = change(Initialization.decide(Optional.of(stored), same, NO_ID, NOW));
+        TransactionalProducer gone = change(InitDecisions.decide(Optional.of(stored), same, NO_ID, NOW));
         assertEquals(
                 Optional.of(Optional.of(gone.identity())),
-                Initialization.decide(Optional.of(gone), same, NO_ID, NOW).answer());
+                InitDecisions.decide(Optional.of(gone), same, NO_ID, NOW).answer());
     }
 
     /** The partitions may know a later epoch of the old id, and would fence the producer. */
@@ -155,10 +155,10 @@ final class DecisionsTest {
         Optional<TransactionalProducer> stored = Optional.of(producer(TransactionState.COMMITTED));
         InitProducer.Transactional request = new InitProducer.Transactional(ID, TIMEOUT, Optional.empty());
 
-        assertEquals(Step.needsId(), Initialization.decide(stored, request, NO_ID, _ -> true, NOW));
+        assertEquals(Step.needsId(), InitDecisions.decide(stored, request, NO_ID, _ -> true, NOW));
         assertEquals(
                 new ProducerIdentity(1L << 40, (short) 0),
-                change(Initialization.decide(stored, request, OptionalLong.of(1L << 40), _ -> true, NOW))
+                change(InitDecisions.decide(stored, request, OptionalLong.of(1L << 40), _ -> true, NOW))
                         .identity());
     }
 
@@ -172,15 +172,15 @@ final class DecisionsTest {
         Optional<TransactionalProducer> stored =
                 Optional.of(producer(TransactionState.ONGOING, last, Optional.empty()));
         EndTransaction commit = new EndTransaction(ID, last, true, true);
-        assertEquals(Step.needsId(), Ending.decide(stored, commit, NO_ID, NOW));
+        assertEquals(Step.needsId(), EndDecisions.decide(stored, commit, NO_ID, NOW));
 
-        TransactionalProducer ended = change(Ending.decide(stored, commit, OptionalLong.of(9), NOW));
+        TransactionalProducer ended = change(EndDecisions.decide(stored, commit, OptionalLong.of(9), NOW));
 
         assertEquals(new ProducerIdentity(9, (short) 0), ended.identity());
         assertEquals(identity(Short.MAX_VALUE), ended.inMarkers());
         assertEquals(
                 Optional.of(new EndTransaction.Result(ended.identity())),
-                Ending.decide(Optional.of(ended), commit, NO_ID, NOW).answer(),
+                EndDecisions.decide(Optional.of(ended), commit, NO_ID, NOW).answer(),
                 "a repetition");
 
         TransactionalProducer next =
@@ -188,20 +188,21 @@ final class DecisionsTest {
         EndTransaction second = new EndTransaction(ID, next.identity(), true, false);
         assertEquals(
                 next.identity(),
-                change(Ending.decide(Optional.of(next), second, NO_ID, NOW)).inMarkers());
+                change(EndDecisions.decide(Optional.of(next), second, NO_ID, NOW))
+                        .inMarkers());
     }
 
     @Test
     void aProducerCanBeRefusedAtItsLastEpochAsWell() {
         ProducerIdentity last = identity(TransactionalProducer.LAST_EPOCH);
         TransactionalProducer stored = producer(TransactionState.ONGOING, last, Optional.empty());
-        TransactionalProducer fenced = Ending.fence(stored, true, NOW).ended();
+        TransactionalProducer fenced = EndDecisions.fence(stored, true, NOW).ended();
         assertEquals(identity(Short.MAX_VALUE), fenced.identity());
 
         InitProducer.Transactional another = new InitProducer.Transactional(ID, TIMEOUT, Optional.empty());
-        assertEquals(Step.needsId(), Initialization.decide(Optional.of(fenced), another, NO_ID, NOW));
+        assertEquals(Step.needsId(), InitDecisions.decide(Optional.of(fenced), another, NO_ID, NOW));
         InitProducer.Transactional same = new InitProducer.Transactional(ID, TIMEOUT, Optional.of(last));
-        assertThrows(RequestException.class, () -> Initialization.decide(Optional.of(fenced), same, NO_ID, NOW));
+        assertThrows(RequestException.class, () -> InitDecisions.decide(Optional.of(fenced), same, NO_ID, NOW));
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
-import io.gokafka.broker.feature.validation.SchemaDemands.Strategy;
+import io.gokafka.broker.feature.validation.SchemaRequirements.Strategy;
 import io.gokafka.broker.feature.validation.UsedSchemas.Use;
 import io.gokafka.broker.partition.write.AppendCheck;
 import io.gokafka.broker.text.Printable;
@@ -42,15 +42,15 @@ final class SchemaIdCheck implements AppendCheck {
 
     @Override
     public void check(TopicPartition partition, TopicConfig config, RecordBatch batch, Duration timeout) {
-        SchemaDemands demands = SchemaSettings.demands(config);
+        SchemaRequirements demands = SchemaSettings.demands(config);
         if (demands.isAnyOn()) {
             check(partition.topic(), demands, batch, timeout);
         }
     }
 
-    void check(String topic, SchemaDemands demands, RecordBatch batch, Duration timeout) {
-        List<Part> parts = new ArrayList<>(2);
-        for (Part part : Part.values()) {
+    void check(String topic, SchemaRequirements demands, RecordBatch batch, Duration timeout) {
+        List<RecordPart> parts = new ArrayList<>(2);
+        for (RecordPart part : RecordPart.values()) {
             if (part.of(demands).isOn()) {
                 parts.add(part);
             }
@@ -58,18 +58,18 @@ final class SchemaIdCheck implements AppendCheck {
         new Run(topic, demands, new UsedSchemas(batch, parts, Set.of()), timeout).checkAll();
     }
 
-    private interface LookUp {
+    private interface Lookup {
         Optional<DescribeSchema.Result> of(SchemaKey key) throws InterruptedException;
     }
 
     /** The check of one batch. */
     private final class Run {
         private final String topic;
-        private final SchemaDemands demands;
+        private final SchemaRequirements demands;
         private final Deadline deadline;
         private UsedSchemas used;
 
-        Run(String topic, SchemaDemands demands, UsedSchemas used, Duration timeout) {
+        Run(String topic, SchemaRequirements demands, UsedSchemas used, Duration timeout) {
             this.topic = topic;
             this.demands = demands;
             this.used = used;
@@ -147,7 +147,7 @@ final class SchemaIdCheck implements AppendCheck {
             return registry.known(use.schema()).orElseGet(() -> ask(use, registry::find));
         }
 
-        private DescribeSchema.Result ask(Use use, LookUp lookUp) {
+        private DescribeSchema.Result ask(Use use, Lookup lookUp) {
             if (deadline.passed()) {
                 throw noAnswer("the request timed out");
             }

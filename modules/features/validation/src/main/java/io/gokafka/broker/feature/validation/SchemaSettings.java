@@ -4,8 +4,8 @@ import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.feature.validation.SchemaDemands.Demand;
-import io.gokafka.broker.feature.validation.SchemaDemands.Strategy;
+import io.gokafka.broker.feature.validation.SchemaRequirements.Requirement;
+import io.gokafka.broker.feature.validation.SchemaRequirements.Strategy;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The topic settings for {@link SchemaDemands}. Each setting has Confluent's name, and Redpanda's name as an alias. */
+/** The topic settings for {@link SchemaRequirements}. Each setting has Confluent's name, and Redpanda's name as an alias. */
 public final class SchemaSettings implements TopicSetting.Provider {
     private static final String PACKAGE = "io.confluent.kafka.serializers.subject.";
     private static final String ALIAS = "redpanda.";
@@ -32,7 +32,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
         }
     }
 
-    private static final List<Synonyms> SYNONYMS = Arrays.stream(Part.values())
+    private static final List<Synonyms> SYNONYMS = Arrays.stream(RecordPart.values())
             .flatMap(part -> Stream.of(
                     Synonyms.of(validation(part), ALIAS + part.word() + ".schema.id.validation"),
                     Synonyms.of(strategy(part), ALIAS + part.word() + ".subject.name.strategy")))
@@ -87,25 +87,25 @@ public final class SchemaSettings implements TopicSetting.Provider {
         return SYNONYMS.stream().map(pair -> pair.setting().name()).toList();
     }
 
-    static SchemaDemands demands(TopicConfig config) {
-        return new SchemaDemands(demand(Part.KEY, config), demand(Part.VALUE, config));
+    static SchemaRequirements demands(TopicConfig config) {
+        return new SchemaRequirements(demand(RecordPart.KEY, config), demand(RecordPart.VALUE, config));
     }
 
-    private static Demand demand(Part part, TopicConfig config) {
-        return new Demand(
+    private static Requirement demand(RecordPart part, TopicConfig config) {
+        return new Requirement(
                 Boolean.parseBoolean(config.checked().get(switchOf(part))),
                 Strategy.valueOf(config.checked().getOrDefault(strategyOf(part), Strategy.TOPIC_NAME.name())));
     }
 
-    private static String switchOf(Part part) {
-        return part == Part.KEY ? "confluent.key.schema.validation" : "confluent.value.schema.validation";
+    private static String switchOf(RecordPart part) {
+        return part == RecordPart.KEY ? "confluent.key.schema.validation" : "confluent.value.schema.validation";
     }
 
-    private static String strategyOf(Part part) {
-        return part == Part.KEY ? "confluent.key.subject.name.strategy" : "confluent.value.subject.name.strategy";
+    private static String strategyOf(RecordPart part) {
+        return part == RecordPart.KEY ? "confluent.key.subject.name.strategy" : "confluent.value.subject.name.strategy";
     }
 
-    private static TopicSetting validation(Part part) {
+    private static TopicSetting validation(RecordPart part) {
         return new TopicSetting(
                 switchOf(part),
                 DescribeConfig.Type.BOOLEAN,
@@ -116,7 +116,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
                 (config, text) -> config.withChecked(switchOf(part), Boolean.toString(Quantities.flag(text))));
     }
 
-    private static TopicSetting strategy(Part part) {
+    private static TopicSetting strategy(RecordPart part) {
         return new TopicSetting(
                 strategyOf(part),
                 DescribeConfig.Type.STRING,

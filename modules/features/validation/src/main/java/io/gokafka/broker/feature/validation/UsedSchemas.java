@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts the parts to read
  * @param protobufKeys the schemas whose message indexes are also read
  */
-record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufKeys) {
+record UsedSchemas(RecordBatch batch, List<RecordPart> parts, Set<SchemaKey> protobufKeys) {
     /** The registry's IDs start at 1. */
     static final SchemaKey NO_ID = SchemaKey.of(0);
 
@@ -43,14 +43,14 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
      * @param schema {@link #NO_ID} when neither the bytes nor a header name a schema
      * @param message the path to a Protobuf message; empty for the first message, and when the path was not read
      */
-    record Use(Part part, SchemaKey schema, List<Integer> message) {}
+    record Use(RecordPart part, SchemaKey schema, List<Integer> message) {}
 
     /** The distinct uses, in record order. */
     Set<Use> all() {
         return read(records -> {
             Set<Use> uses = new LinkedHashSet<>();
             for (RawRecord record : records) {
-                for (Part part : parts) {
+                for (RecordPart part : parts) {
                     Use use = use(record, part);
                     if (use != null && uses.add(use) && uses.size() > MAX_SCHEMAS) {
                         throw new RequestException(
@@ -78,7 +78,7 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
         });
     }
 
-    private @Nullable Use use(RawRecord record, Part part) {
+    private @Nullable Use use(RawRecord record, RecordPart part) {
         ByteBuffer bytes = part.of(record);
         if (bytes == null) {
             return null;

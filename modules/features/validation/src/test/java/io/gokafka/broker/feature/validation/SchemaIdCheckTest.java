@@ -20,8 +20,8 @@ import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.contract.SchemaDirectory;
-import io.gokafka.broker.feature.validation.SchemaDemands.Demand;
-import io.gokafka.broker.feature.validation.SchemaDemands.Strategy;
+import io.gokafka.broker.feature.validation.SchemaRequirements.Requirement;
+import io.gokafka.broker.feature.validation.SchemaRequirements.Strategy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,7 +33,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class SchemaIdCheckTest {
-    private static final Demand OFF = new Demand(false, Strategy.TOPIC_NAME);
+    private static final Requirement OFF = new Requirement(false, Strategy.TOPIC_NAME);
     private static final SchemaDefinition ORDER = new SchemaDefinition(
             "AVRO", "{\"type\":\"record\",\"name\":\"Order\",\"namespace\":\"shop\",\"fields\":[]}");
     private static final byte[] TOMBSTONE = "no value".getBytes(UTF_8);
@@ -43,7 +43,7 @@ final class SchemaIdCheckTest {
     private final Map<Integer, DescribeSchema.Result> ofLeader = new HashMap<>();
     private final Map<Integer, DescribeSchema.Result> toldLongAgo = new HashMap<>();
     private boolean hasLeader = true;
-    private SchemaDemands demands = values(Strategy.TOPIC_NAME);
+    private SchemaRequirements demands = values(Strategy.TOPIC_NAME);
 
     private final SchemaDirectory registry = new SchemaDirectory() {
         @Override
@@ -116,7 +116,7 @@ final class SchemaIdCheckTest {
 
     @Test
     void keysAreCheckedOnTheirOwn() {
-        demands = new SchemaDemands(new Demand(true, Strategy.TOPIC_NAME), OFF);
+        demands = new SchemaRequirements(new Requirement(true, Strategy.TOPIC_NAME), OFF);
         local.put(2, schema(2, ORDER, "orders-key", false));
         check(RecordBatchBuilder.single(0, framed(2), TEXT, List.of()));
         check(RecordBatchBuilder.single(0, null, TEXT, List.of()));
@@ -189,8 +189,8 @@ final class SchemaIdCheckTest {
         return builder.build();
     }
 
-    private static SchemaDemands values(Strategy strategy) {
-        return new SchemaDemands(OFF, new Demand(true, strategy));
+    private static SchemaRequirements values(Strategy strategy) {
+        return new SchemaRequirements(OFF, new Requirement(true, strategy));
     }
 
     private static DescribeSchema.Result schema(int id, SchemaDefinition schema, String subject, boolean deleted) {

@@ -34,9 +34,9 @@ final class SchemaSettingsTest {
                 "TopicRecordNameStrategy");
         create(set);
         assertEquals(
-                new SchemaDemands(
-                        new SchemaDemands.Demand(true, SchemaDemands.Strategy.RECORD_NAME),
-                        new SchemaDemands.Demand(false, SchemaDemands.Strategy.TOPIC_RECORD_NAME)),
+                new SchemaRequirements(
+                        new SchemaRequirements.Requirement(true, SchemaRequirements.Strategy.RECORD_NAME),
+                        new SchemaRequirements.Requirement(false, SchemaRequirements.Strategy.TOPIC_RECORD_NAME)),
                 SchemaSettings.demands(DynamicSettings.USUAL_TOPIC.with(set)));
     }
 

@@ -13,7 +13,11 @@ import java.util.function.Supplier;
  * @param uniqueness supplies the unique part of member IDs, and never repeats
  */
 public record ClassicRules(
-        ClassicSettings settings, int maxMembers, Times times, MemberTimeouts timeouts, Supplier<String> uniqueness) {
+        ClassicSettings settings,
+        int maxMembers,
+        ClassicClock times,
+        MemberTimeouts timeouts,
+        Supplier<String> uniqueness) {
     /** Member IDs are validated like group names when clients send them back: at most 249 printable characters. */
     private static final int MAX_PREFIX = 200;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A classic group as its coordinator sees it: the last stored generation, plus the members that have joined, are waiting or have gone
- * silent since. This class has the steps of a rebalance, and {@link Joining}, {@link Syncing}, {@link Attendance} and {@link Overdue}
+ * silent since. This class has the steps of a rebalance, and {@link JoinHandler}, {@link SyncHandler}, {@link MemberLiveness} and {@link GroupTimeouts}
  * decide when to take them.
  *
  * <p>Lifecycle: built from the stored generation when the coordinator first needs the group. Every decision begins with {@link #settle},
@@ -41,7 +41,7 @@ public final class LiveGroup {
     private Optional<String> protocol = Optional.empty();
     private long emptySince;
     private boolean isStored;
-    private @Nullable Storing storing;
+    private @Nullable PendingWrite storing;
 
     LiveGroup(String name, ClassicRules rules, Optional<ClassicGeneration> stored) {
         this.name = name;
@@ -85,22 +85,22 @@ public final class LiveGroup {
 
     /** The generation that a decision wants to store. The group's next decision finds out whether that succeeded. */
     public Optional<ClassicGeneration> toStore() {
-        return Optional.ofNullable(storing).map(Storing::generation);
+        return Optional.ofNullable(storing).map(PendingWrite::generation);
     }
 
     /** Handles a join or rejoin. Throws {@link RequestException} if it is rejected. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
-        return new Joining(this, request, caller).decide();
+        return new JoinHandler(this, request, caller).decide();
     }
 
     /** Handles a member's request for its assignment. Throws {@link RequestException} if it is rejected. */
     public CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
-        return new Syncing(this, request).decide();
+        return new SyncHandler(this, request).decide();
     }
 
     /** Handles a heartbeat. Throws {@link RequestException} if the member must act. */
     public ClassicHeartbeat.Result heartbeat(ClassicHeartbeat request) {
-        return new Attendance(this).heartbeat(request);
+        return new MemberLiveness(this).heartbeat(request);
     }
 
     /**
@@ -108,17 +108,17 @@ public final class LiveGroup {
      * assignment.
      */
     public void checkCommit(Optional<CommitOffsets.Member> by, boolean inTransaction) {
-        new Attendance(this).checkCommit(by, inTransaction);
+        new MemberLiveness(this).checkCommit(by, inTransaction);
     }
 
     /** Removes the members that the request names. */
     public LeaveGroup.Result leave(LeaveGroup request) {
-        return new Attendance(this).leave(request);
+        return new MemberLiveness(this).leave(request);
     }
 
     /** Handles expired timeouts. */
     public void tick() {
-        new Overdue(this).handle();
+        new GroupTimeouts(this).handle();
     }
 
     /** Whether the group has no unstored state. */
@@ -142,25 +142,25 @@ public final class LiveGroup {
      */
     public void settle(Optional<ClassicGeneration> stored, Optional<RequestException> failure) {
         isStored = stored.isPresent();
-        Storing asked = storing;
+        PendingWrite asked = storing;
         storing = null;
         if (asked == null) {
             return;
         }
         boolean done = stored.filter(asked::isStoredAs).isPresent();
         switch (asked) {
-            case Storing.Assignment(var assigned) when done -> publish(assigned);
-            case Storing.Assignment a ->
+            case PendingWrite.Assignment(var assigned) when done -> publish(assigned);
+            case PendingWrite.Assignment a ->
                 abandon(failure.orElseGet(() ->
                         new RequestException(ErrorCode.UNAVAILABLE, "failed to store the assignment for " + name)));
-            case Storing.Change c
+            case PendingWrite.Change c
             when !done -> {
                 failAll(ClassicGroupErrors.rebalancing(name));
                 roster.clear();
                 phase = new Phase.Empty();
                 stored.ifPresent(this::load);
             }
-            case Storing.Change c -> {}
+            case PendingWrite.Change c -> {}
         }
     }
 
@@ -259,7 +259,7 @@ public final class LiveGroup {
         member.fail(ClassicGroupErrors.unknownMember(name, member.id));
     }
 
-    void store(Storing wanted) {
+    void store(PendingWrite wanted) {
         storing = wanted;
     }
 
@@ -298,7 +298,7 @@ public final class LiveGroup {
         phase = new Phase.Empty();
         if (hasBegun) {
             generation++;
-            storing = new Storing.Change(toGeneration());
+            storing = new PendingWrite.Change(toGeneration());
         }
     }
 

@@ -77,7 +77,7 @@ public final class LiveGroups {
         }
         Entry entry = groups.get(group.name());
         if (entry != null && entry.group == group) {
-            entry.wakeAt = new Overdue(group).next();
+            entry.wakeAt = new GroupTimeouts(group).next();
             resize(entry, ClassicHeapSize.of(group));
         }
     }

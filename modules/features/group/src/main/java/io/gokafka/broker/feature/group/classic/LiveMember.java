@@ -33,12 +33,12 @@ final class LiveMember {
     }
 
     /** A member that is joining for the first time. */
-    static LiveMember joining(String id, ClassicMember about, Times times) {
+    static LiveMember joining(String id, ClassicMember about, ClassicClock times) {
         return new LiveMember(id, about, true, times.in(FIRST_JOIN_TIMEOUT));
     }
 
     /** An existing member, with a fresh session. */
-    static LiveMember known(String id, ClassicMember about, Times times) {
+    static LiveMember known(String id, ClassicMember about, ClassicClock times) {
         return new LiveMember(id, about, false, times.in(about.sessionTimeout()));
     }
 
@@ -67,14 +67,14 @@ final class LiveMember {
     }
 
     /** Restarts the session timeout. */
-    void renewSession(Times times) {
+    void renewSession(ClassicClock times) {
         if (!isNew) {
             sessionEnds = times.in(about.sessionTimeout());
         }
     }
 
     /** A member that is waiting for a response need not send heartbeats, but the wait for its first generation is limited. */
-    boolean isSilent(Times times) {
+    boolean isSilent(ClassicClock times) {
         return hasSessionEnd() && times.isPast(sessionEnds);
     }
 
@@ -100,7 +100,7 @@ final class LiveMember {
     }
 
     /** Completes the member's join. */
-    void joined(JoinGroup.Joined answer, Times times) {
+    void joined(JoinGroup.Joined answer, ClassicClock times) {
         CompletableFuture<JoinGroup.Result> waiting = joining;
         joining = null;
         if (waiting != null) {
@@ -112,7 +112,7 @@ final class LiveMember {
     }
 
     /** Completes the member's sync. */
-    void synced(SyncGroup.Result answer, Times times) {
+    void synced(SyncGroup.Result answer, ClassicClock times) {
         CompletableFuture<SyncGroup.Result> waiting = syncing;
         syncing = null;
         if (waiting != null) {
@@ -121,7 +121,7 @@ final class LiveMember {
         }
     }
 
-    void failSync(RequestException why, Times times) {
+    void failSync(RequestException why, ClassicClock times) {
         if (syncing != null) {
             renewSession(times);
         }

@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.group.classic;
 import io.gokafka.api.request.GroupState;
 import java.time.Duration;
 
-/** The phase of a classic group's rebalance. Times come from {@link Times#in}. */
+/** The phase of a classic group's rebalance. Times come from {@link ClassicClock#in}. */
 sealed interface Phase {
     /** The group has no members. */
     record Empty() implements Phase {}

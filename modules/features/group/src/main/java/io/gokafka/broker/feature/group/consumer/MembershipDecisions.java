@@ -142,14 +142,14 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 new GroupHeartbeat.Result(epoch, heartbeats.heartbeatInterval(group.name()), Optional.empty()));
     }
 
-    private Entrant joining(Group group, GroupHeartbeat request, RequestContext caller) {
+    private MemberUpdate joining(Group group, GroupHeartbeat request, RequestContext caller) {
         String id = request.memberId();
-        Identity who = Introductions.identity(
+        Identity who = MemberDescriptions.identity(
                 caller, request.extras().instanceId(), request.extras().rack());
-        Duration timeout = Introductions.rebalanceTimeout(request.rebalanceTimeout());
-        Subscription wants = Introductions.changed(Subscription.to(List.of()), request);
+        Duration timeout = MemberDescriptions.rebalanceTimeout(request.rebalanceTimeout());
+        Subscription wants = MemberDescriptions.changed(Subscription.to(List.of()), request);
         Member introduced = Member.joining(who, timeout, wants);
-        Entrant entrant = StaticMembers.entrant(group, id, introduced);
+        MemberUpdate entrant = StaticMembers.entrant(group, id, introduced);
         if (entrant.before().isEmpty()) {
             checkRoom(group);
         }
@@ -157,16 +157,16 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         return entrant;
     }
 
-    private Entrant staying(Group group, GroupHeartbeat request, Optional<Set<TopicPartition>> owned) {
+    private MemberUpdate staying(Group group, GroupHeartbeat request, Optional<Set<TopicPartition>> owned) {
         String id = request.memberId();
         request.extras().instanceId().ifPresent(name -> StaticMembers.check(group, name, id));
         Member member = group.member(id).orElseThrow(() -> unknown(group, id));
         checkEpoch(group, request, member, owned);
-        Subscription wants = Introductions.changed(member.wants(), request);
+        Subscription wants = MemberDescriptions.changed(member.wants(), request);
         if (!wants.equals(member.wants())) {
             topics.check(wants);
         }
-        return Entrant.of(group, id, member.wanting(wants));
+        return MemberUpdate.of(group, id, member.wanting(wants));
     }
 
     /**
@@ -188,13 +188,13 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
             Group group,
             GroupHeartbeat request,
             RequestContext caller,
-            Entrant entrant,
+            MemberUpdate entrant,
             Optional<Set<TopicPartition>> owned,
             long now) {
         if (entrant.member().wants().pattern().isPresent()) {
             topics.rights().heard(group.name(), entrant.id(), caller);
         }
-        Entrant.Progress progress =
+        MemberUpdate.Progress progress =
                 entrant.proceed(group, request.memberEpoch(), request.owned().map(Set::copyOf), topics, now);
         return new Outcome<>(progress.changes(), answer(group, request, progress.member(), owned, progress.stable()));
     }

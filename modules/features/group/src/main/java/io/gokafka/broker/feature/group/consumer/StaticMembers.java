@@ -14,14 +14,14 @@ public final class StaticMembers {
      * Identifies a joining member as new, rejoining, or the successor of a static member that left temporarily. Throws {@code
      * UNRELEASED_INSTANCE_ID} if its instance ID is in use.
      */
-    public static Entrant entrant(Group group, String id, Member introduced) {
+    public static MemberUpdate entrant(Group group, String id, Member introduced) {
         Optional<String> formerId =
                 introduced.who().instanceId().flatMap(group::memberIdOf).filter(former -> !former.equals(id));
         if (formerId.isEmpty()) {
             // A rejoining member gets its state back, and so keeps the partitions that no other member may have.
             Member member =
                     group.member(id).map(m -> m.introducedAs(introduced)).orElse(introduced);
-            return Entrant.of(group, id, member);
+            return MemberUpdate.of(group, id, member);
         }
         Member former = group.member(formerId.get()).orElseThrow();
         // A static classic-protocol member never announces that it is leaving, so its successor takes over at once, as
@@ -34,7 +34,7 @@ public final class StaticMembers {
                     "static member " + introduced.who().instanceId().orElse("") + " of group " + group.name()
                             + " is still active as " + formerId.get() + "; stop it or wait for its session to expire");
         }
-        return new Entrant(id, former.introducedAs(introduced), Optional.of(former), formerId);
+        return new MemberUpdate(id, former.introducedAs(introduced), Optional.of(former), formerId);
     }
 
     /** Throws {@code UNKNOWN_MEMBER} if no member has this instance ID, and otherwise behaves like {@link #checkNotFenced}. */

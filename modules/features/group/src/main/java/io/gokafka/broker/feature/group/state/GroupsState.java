@@ -40,8 +40,8 @@ public final class GroupsState implements BudgetedState {
 
     private final StateBudget.Share memory;
     private final SortedMap<String, Group> groups = new TreeMap<>();
-    private final Shared<TopicPartition> partitions = new Shared<>();
-    private final Shared<Optional<TopicMark>> marks = new Shared<>();
+    private final Interner<TopicPartition> partitions = new Interner<>();
+    private final Interner<Optional<TopicMark>> marks = new Interner<>();
 
     /** The groups with pending offsets, by producer ID. */
     private final Map<Long, SortedSet<String>> waiting = new HashMap<>();

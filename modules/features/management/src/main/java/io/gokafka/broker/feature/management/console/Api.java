@@ -21,15 +21,15 @@ final class Api {
     private record Problem(String error, String message) {}
 
     private final Backend backend;
-    private final Admission admission;
+    private final ConsoleAccess admission;
     private final List<Route> routes;
 
     /** Searches and large bodies take memory and CPU from producers and consumers. */
-    private final Turns heavy = new Turns(Scan.AT_ONCE, 3 * Scan.AT_ONCE, FOR_TURN);
+    private final CallLimiter heavy = new CallLimiter(Scan.AT_ONCE, 3 * Scan.AT_ONCE, FOR_TURN);
 
-    private final Turns light = new Turns(32, 32, FOR_TURN);
+    private final CallLimiter light = new CallLimiter(32, 32, FOR_TURN);
 
-    Api(Backend backend, Admission admission) {
+    Api(Backend backend, ConsoleAccess admission) {
         this.backend = backend;
         this.admission = admission;
         routes = Routes.all(admission);
@@ -60,11 +60,12 @@ final class Api {
             case CHANGES -> admission.noChanges(client, request);
         };
         if (objection.isPresent()) {
-            throw Admission.forbidden(objection.get());
+            throw ConsoleAccess.forbidden(objection.get());
         }
         byte[] body = request.isGet() ? new byte[0] : request.body().get(); // a slow sender must not hold a slot
         boolean isHeavy = route.kind() == Route.Kind.SHOWS_RECORDS || body.length > LARGE_BODY;
-        try (Turns.Turn turn = (isHeavy ? heavy : light).take(client.session().user())) {
+        try (CallLimiter.Permit turn =
+                (isHeavy ? heavy : light).take(client.session().user())) {
             Fields fields = request.peer().compute(() -> Fields.of(request, body));
             Gaps gaps = new Gaps(backend);
             Object answer =

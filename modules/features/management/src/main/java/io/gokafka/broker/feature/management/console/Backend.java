@@ -28,7 +28,7 @@ public record Backend(
         InstantSource clock,
         ClientConcerns concerns,
         SchemaCache schemas,
-        Visits visits) {
+        BrowserSessions visits) {
     /** This backend with quotas applied, for one call. */
     Backend throttled(ThrottledRequests.Pause pause) {
         return new Backend(

@@ -113,8 +113,8 @@ final class DeadLetterCalls {
     static Object redrive(Call call) throws InterruptedException {
         Fields fields = call.fields().only("letters", "force");
         Metadata.Topic topic = topic(call);
-        List<ChosenRedrive.Place> chosen = fields.objects("letters").stream()
-                .map(each -> new ChosenRedrive.Place(
+        List<SelectiveRedrive.Place> chosen = fields.objects("letters").stream()
+                .map(each -> new SelectiveRedrive.Place(
                         new TopicPartition(topic.name(), (int)
                                 each.number("partition", 0, topic.partitions().size() - 1L)),
                         each.number("offset", 0, Long.MAX_VALUE)))
@@ -123,7 +123,7 @@ final class DeadLetterCalls {
             throw Fields.invalid(
                     "select 1 to " + MAX_CHOSEN + " dead letters, or redrive them all with 'gokafka queues redrive'");
         }
-        return new ChosenRedrive(call, fields.flag("force")).run(chosen);
+        return new SelectiveRedrive(call, fields.flag("force")).run(chosen);
     }
 
     private static Metadata.Topic topic(Call call) {

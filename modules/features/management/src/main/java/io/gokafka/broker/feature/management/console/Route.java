@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * @param path its segments below {@code /api/v1}, where {@code *} matches a name
  */
 record Route(String method, List<String> path, Kind kind, Action action) {
-    /** What {@link Admission} must allow. */
+    /** What {@link ConsoleAccess} must allow. */
     enum Kind {
         SHOWS,
         SHOWS_RECORDS,

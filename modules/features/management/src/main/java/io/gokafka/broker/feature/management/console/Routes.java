@@ -10,7 +10,7 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<Route> all(Admission admission) {
+    static List<Route> all(ConsoleAccess admission) {
         SessionCalls session = new SessionCalls(admission);
         return List.of(
                 Route.of("GET session", SHOWS, session::describe),

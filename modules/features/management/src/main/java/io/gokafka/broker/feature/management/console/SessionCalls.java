@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The API calls for logging in and out, and for the visitor's identity and capabilities. */
-record SessionCalls(Admission admission) {
+record SessionCalls(ConsoleAccess admission) {
     private record View(
             Optional<String> user,
             SecurityMode security,

@@ -19,13 +19,13 @@ public final class Site {
 
     private final Backend backend;
     private final Optional<MetricsPage> metrics;
-    private final Admission admission;
+    private final ConsoleAccess admission;
     private @Nullable Api api;
 
     public Site(Settings settings, Backend backend, MetricsPage metrics) {
         this.backend = backend;
         this.metrics = Optional.of(metrics).filter(page -> page.meters().isOn());
-        admission = new Admission(settings, backend);
+        admission = new ConsoleAccess(settings, backend);
     }
 
     /** See {@link HttpRoutes#answer}. */

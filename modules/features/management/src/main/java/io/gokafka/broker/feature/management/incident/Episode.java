@@ -14,7 +14,7 @@ final class Episode {
     private static final Duration AFTER_CHANGE = Duration.ofMinutes(1);
 
     /** What to log. */
-    enum News {
+    enum Event {
         NONE,
         /** The state has begun, or its size has changed. */
         STATE,
@@ -32,11 +32,11 @@ final class Episode {
     private long loggedAt;
 
     /** @param size how many things are in the bad state now; 0 when all is well */
-    News observe(int size, long now) {
+    Event observe(int size, long now) {
         return size > 0 ? bad(size, now) : well(now);
     }
 
-    private News bad(int size, long now) {
+    private Event bad(int size, long now) {
         if (!isBad && loggedSize == 0) {
             began = now;
             peak = 0;
@@ -44,11 +44,11 @@ final class Episode {
         isBad = true;
         peak = Math.max(peak, size);
         if (!isDue(size, now)) {
-            return News.NONE;
+            return Event.NONE;
         }
         loggedSize = size;
         loggedAt = now;
-        return News.STATE;
+        return Event.STATE;
     }
 
     private boolean isDue(int size, long now) {
@@ -59,19 +59,19 @@ final class Episode {
         return size != loggedSize && now - loggedAt >= pause.toNanos();
     }
 
-    private News well(long now) {
+    private Event well(long now) {
         if (isBad) {
             isBad = false;
             ended = now;
         }
         if (loggedSize == 0 || now - ended < LASTING.toNanos()) {
-            return News.NONE;
+            return Event.NONE;
         }
         loggedSize = 0;
-        return News.END;
+        return Event.END;
     }
 
-    /** How long the episode has lasted; for {@link News#END}. */
+    /** How long the episode has lasted; for {@link Event#END}. */
     Duration length() {
         return Duration.ofNanos(ended - began);
     }

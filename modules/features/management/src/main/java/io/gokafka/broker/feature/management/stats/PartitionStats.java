@@ -15,9 +15,9 @@ import java.util.function.ToLongFunction;
  * @param logs the replicas as the responding brokers reported them
  * @param gaps the offsets that restores have skipped
  */
-public record PartitionStats(String topic, Metadata.Partition state, List<Told> logs, List<OffsetGap> gaps) {
+public record PartitionStats(String topic, Metadata.Partition state, List<ReplicaReport> logs, List<OffsetGap> gaps) {
     /** One broker's replica. */
-    public record Told(BrokerId broker, DescribeUsage.Log log) {}
+    public record ReplicaReport(BrokerId broker, DescribeUsage.Log log) {}
 
     /**
      * This partition without a leader, if that broker responded and no replica is leading. A broker without a replica only knows the last
@@ -25,7 +25,7 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
      */
     public PartitionStats confirmed() {
         boolean hasAnswered = false;
-        for (Told each : logs) {
+        for (ReplicaReport each : logs) {
             if (each.log().leads()) {
                 return this;
             }
@@ -68,7 +68,7 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
 
     /** The size of one broker's replica; 0 when it has none. */
     public long bytesOn(BrokerId broker) {
-        for (Told each : logs) {
+        for (ReplicaReport each : logs) {
             if (each.broker().equals(broker)) {
                 return each.log().bytes();
             }
@@ -107,7 +107,7 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
 
     private long highest(ToLongFunction<DescribeUsage.Log> figure) {
         long highest = 0;
-        for (Told each : logs) {
+        for (ReplicaReport each : logs) {
             highest = Math.max(highest, figure.applyAsLong(each.log()));
         }
         return highest;

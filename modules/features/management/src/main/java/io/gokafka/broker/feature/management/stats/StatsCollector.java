@@ -129,7 +129,7 @@ public final class StatsCollector {
         }
         isOutdated = false;
         Readings readings = read();
-        ClusterStats tallied = Tally.of(readings, usageBefore, latest);
+        ClusterStats tallied = StatsBuilder.of(readings, usageBefore, latest);
         ClusterStats linked = withLinks(
                         from.balance().fetch().map(tallied::with).orElse(tallied))
                 .withAttention(StatsGaps.readers(tallied))

@@ -68,7 +68,7 @@ class ClientWorkTest {
 
     @Test
     void manyLoginsOfOneUserEndOnlyItsOwnTokens() throws InterruptedException {
-        Visits visits = new Visits(
+        BrowserSessions visits = new BrowserSessions(
                 new BrokerId("node1"),
                 List::of,
                 (_, _) -> {
@@ -77,7 +77,7 @@ class ClientWorkTest {
                 InstantSource.system());
         String ofAdmin = visits.begin(request("", ""), () -> "admin");
         String first = visits.begin(request("", ""), () -> "greedy");
-        for (int i = 0; i < Visits.MAX_VISITS; i++) {
+        for (int i = 0; i < BrowserSessions.MAX_VISITS; i++) {
             var _ = visits.begin(request("", ""), () -> "greedy");
         }
 

@@ -30,10 +30,10 @@ final class LargeStatsTest {
 
     @Test
     void everyReplicaIsCounted() {
-        ClusterStats kept = Cost.heap("a survey", () -> Tally.of(readings(), Map.of(), ClusterStats.NONE));
+        ClusterStats kept = Cost.heap("a survey", () -> StatsBuilder.of(readings(), Map.of(), ClusterStats.NONE));
         Readings readings = readings();
         ClusterStats clusterStats =
-                Cost.cpuTime("adding up a survey", () -> Tally.of(readings, readings.usage(), kept));
+                Cost.cpuTime("adding up a survey", () -> StatsBuilder.of(readings, readings.usage(), kept));
 
         assertEquals(
                 new DescribeStatus.Counts(TOPICS, TOPICS * PARTITIONS, 0, 0, 0),

@@ -46,7 +46,7 @@ class MoveEstimatesTest {
         seconds += 2;
         List<BrokerInfo> brokers = List.of(new BrokerInfo(A, 1, Map.of(), true), new BrokerInfo(B, 2, Map.of(), isBUp));
         Metadata.Result cluster = new Metadata.Result("c", brokers, Optional.of(A), BOTH, List.of(topic), Map.of());
-        clusterStats = Tally.of(
+        clusterStats = StatsBuilder.of(
                 new Readings(seconds * 1_000, cluster, moves, Map.of(A, usage(SIZES), B, usage(copied))),
                 Map.of(),
                 clusterStats);

@@ -5,9 +5,9 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
+import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
-import io.gokafka.broker.feature.schedule.index.Waiting;
-import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import io.gokafka.broker.feature.schedule.topic.ScheduleHeaders;
 import io.gokafka.broker.feature.schedule.topic.Target;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -34,7 +34,7 @@ final class Delivery {
 
     private final DeliveryServices services;
     private final ScheduleLog log;
-    private final WaitingRecords waiting;
+    private final PendingRecords waiting;
     private final DeliveryProducer producer;
     private final ReadAhead readAhead;
     private final AtomicLong step = new AtomicLong();
@@ -43,7 +43,7 @@ final class Delivery {
     Delivery(
             DeliveryServices services,
             ScheduleLog log,
-            WaitingRecords waiting,
+            PendingRecords waiting,
             DeliveryProducer producer,
             ReadAhead readAhead) {
         this.services = services;
@@ -64,13 +64,13 @@ final class Delivery {
     }
 
     /** Delivers the records that the target accepts and that no client reschedules or cancels first. Returns their number. */
-    int deliver(ClusterImage.Topic schedules, Target target, List<Waiting> due) throws InterruptedException {
+    int deliver(ClusterImage.Topic schedules, Target target, List<PendingRecord> due) throws InterruptedException {
         step.incrementAndGet();
         try (var _ = services.reserve(due)) {
             Map<Long, Record> content = readAhead.load(due);
-            List<Waiting> records = accepted(waiting.unchanged(due), content, target);
+            List<PendingRecord> records = accepted(waiting.unchanged(due), content, target);
             while (!records.isEmpty()) {
-                List<Waiting> unchanged = attempt(schedules, target, records, content);
+                List<PendingRecord> unchanged = attempt(schedules, target, records, content);
                 if (unchanged.size() == records.size()) {
                     break;
                 }
@@ -89,10 +89,10 @@ final class Delivery {
     }
 
     /** Runs all local checks before the transaction, so that the target gets no aborted records. */
-    private List<Waiting> accepted(List<Waiting> due, Map<Long, Record> content, Target target) {
-        List<Waiting> accepted = new ArrayList<>();
+    private List<PendingRecord> accepted(List<PendingRecord> due, Map<Long, Record> content, Target target) {
+        List<PendingRecord> accepted = new ArrayList<>();
         BitSet partitions = new BitSet();
-        for (Waiting record : due) {
+        for (PendingRecord record : due) {
             try {
                 Record delivered = ScheduleHeaders.delivered(contentOf(record, content));
                 target.check(delivered, TIMEOUT);
@@ -122,14 +122,14 @@ final class Delivery {
         }
     }
 
-    private void refuse(Waiting record, RequestException cause) {
+    private void refuse(PendingRecord record, RequestException cause) {
         refusal = "at offset " + record.offset() + ": " + cause.getMessage();
         waiting.refuse(record);
     }
 
     /** Returns the records whose keys had no newer record before their tombstones. Commits only if that is all of them. */
-    private List<Waiting> attempt(
-            ClusterImage.Topic schedules, Target target, List<Waiting> records, Map<Long, Record> content)
+    private List<PendingRecord> attempt(
+            ClusterImage.Topic schedules, Target target, List<PendingRecord> records, Map<Long, Record> content)
             throws InterruptedException {
         List<Record> scheduled =
                 records.stream().map(record -> contentOf(record, content)).toList();
@@ -138,7 +138,7 @@ final class Delivery {
         try {
             appendTombstones(schedules, scheduled);
             // A tombstone after a newer record would erase a rescheduled record, or deliver a canceled one.
-            List<Waiting> unchanged = waiting.unchanged(records);
+            List<PendingRecord> unchanged = waiting.unchanged(records);
             if (unchanged.size() < records.size()) {
                 abort(transaction);
                 return unchanged;
@@ -170,7 +170,7 @@ final class Delivery {
         }
     }
 
-    private void commit(ProducerIdentity transaction, List<Waiting> records) throws InterruptedException {
+    private void commit(ProducerIdentity transaction, List<PendingRecord> records) throws InterruptedException {
         try {
             producer.commit();
         } catch (RuntimeException e) {
@@ -189,7 +189,7 @@ final class Delivery {
         }
     }
 
-    private static Record contentOf(Waiting record, Map<Long, Record> content) {
+    private static Record contentOf(PendingRecord record, Map<Long, Record> content) {
         Record found = content.get(record.offset());
         if (found == null) {
             throw new RequestException(

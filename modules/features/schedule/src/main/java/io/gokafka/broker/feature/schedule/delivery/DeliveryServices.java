@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.schedule.delivery;
 import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.memory.Reservation;
 import io.gokafka.broker.feature.schedule.index.IndexBudget;
-import io.gokafka.broker.feature.schedule.index.Waiting;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
 import io.gokafka.broker.feature.schedule.topic.Targets;
 import io.gokafka.broker.request.Kernel;
 import java.util.List;
@@ -27,16 +27,16 @@ public record DeliveryServices(
     private static final int RECORD_OVERHEAD = 400;
 
     /** Waits for enough memory to hold these records decoded, and again in a batch. */
-    public Reservation reserve(List<Waiting> waiting) {
+    public Reservation reserve(List<PendingRecord> waiting) {
         return records.reserve(bytesOf(waiting));
     }
 
     /** Reserves memory for records that are read ahead; empty if there is not enough. */
-    Optional<Reservation> reserveSpare(List<Waiting> waiting) {
+    Optional<Reservation> reserveSpare(List<PendingRecord> waiting) {
         return readAhead.reserveSpare(bytesOf(waiting));
     }
 
-    private static long bytesOf(List<Waiting> waiting) {
+    private static long bytesOf(List<PendingRecord> waiting) {
         return waiting.stream()
                 .mapToLong(record -> 2L * record.bytes() + RECORD_OVERHEAD)
                 .sum();

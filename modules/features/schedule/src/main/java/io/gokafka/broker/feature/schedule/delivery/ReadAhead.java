@@ -2,9 +2,9 @@ package io.gokafka.broker.feature.schedule.delivery;
 
 import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.record.Record;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
+import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
-import io.gokafka.broker.feature.schedule.index.Waiting;
-import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +28,19 @@ final class ReadAhead implements AutoCloseable {
 
     private final DeliveryServices services;
     private final ScheduleLog log;
-    private final WaitingRecords waiting;
+    private final PendingRecords waiting;
     private volatile Map<Long, Record> kept = Map.of();
     private Optional<Reservation> memory = Optional.empty();
     private boolean isClosed;
 
-    ReadAhead(DeliveryServices services, ScheduleLog log, WaitingRecords waiting) {
+    ReadAhead(DeliveryServices services, ScheduleLog log, PendingRecords waiting) {
         this.services = services;
         this.log = log;
         this.waiting = waiting;
     }
 
     /** Like {@link ScheduleLog#load}. */
-    Map<Long, Record> load(List<Waiting> wanted) {
+    Map<Long, Record> load(List<PendingRecord> wanted) {
         Map<Long, Record> known = kept;
         Map<Long, Record> found = log.load(wanted.stream()
                 .filter(record -> !known.containsKey(record.offset()))
@@ -55,7 +55,7 @@ final class ReadAhead implements AutoCloseable {
         Map<Long, Record> content = Map.of();
         try {
             long now = services.kernel().clock().millis();
-            List<Waiting> soon = waiting.due(now + AHEAD_MILLIS, Scheduler.MAX_RECORDS).stream()
+            List<PendingRecord> soon = waiting.due(now + AHEAD_MILLIS, Scheduler.MAX_RECORDS).stream()
                     .filter(record -> record.due() > now - BEHIND_MILLIS)
                     .toList();
             spare = services.reserveSpare(soon);

@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.schedule.delivery;
 
 import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.broker.feature.schedule.index.PendingRecord;
+import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
-import io.gokafka.broker.feature.schedule.index.Waiting;
-import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import io.gokafka.broker.feature.schedule.topic.Target;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
@@ -49,7 +49,7 @@ public final class Scheduler {
     private final MetadataAccess metadata;
     private final UUID topicId;
     private final ScheduleLog log;
-    private final WaitingRecords waiting;
+    private final PendingRecords waiting;
     private final DeliveryProducer producer;
     private final ReadAhead readAhead;
     private final Delivery delivery;
@@ -66,7 +66,7 @@ public final class Scheduler {
         this.metadata = services.kernel().metadata();
         this.topicId = key.topic();
         this.log = new ScheduleLog(partition, services.reads());
-        this.waiting = new WaitingRecords(log, services.budget());
+        this.waiting = new PendingRecords(log, services.budget());
         this.producer = new DeliveryProducer(services.kernel(), partition.replica(), key);
         this.readAhead = new ReadAhead(services, log, waiting);
         this.delivery = new Delivery(services, log, waiting, producer, readAhead);
@@ -78,7 +78,7 @@ public final class Scheduler {
     }
 
     /** The partition's pending records. */
-    public WaitingRecords waiting() {
+    public PendingRecords waiting() {
         return waiting;
     }
 
@@ -91,7 +91,7 @@ public final class Scheduler {
     /** The state for operators. Does not wait. */
     public ScheduleStatus status() {
         ClusterImage image = metadata.image();
-        WaitingRecords.Summary summary = waiting.summary();
+        PendingRecords.Summary summary = waiting.summary();
         long now = services.kernel().clock().millis();
         boolean isCopy = image.copies().isReadOnly(topicId);
         Optional<String> obstacle =
@@ -105,7 +105,7 @@ public final class Scheduler {
                 isCopy);
     }
 
-    private Optional<String> problem(WaitingRecords.Summary summary, long now) {
+    private Optional<String> problem(PendingRecords.Summary summary, long now) {
         if (summary.refused() > 0) {
             return Optional.of("the target rejected " + summary.refused() + " of the due records, including the one "
                     + delivery.refusal());
@@ -221,7 +221,7 @@ public final class Scheduler {
     /**
      * Transactions shrink after a failure, so a record that the target's leader rejects ends up alone, and little is aborted on the way.
      */
-    private void deliver(ClusterImage.Topic topic, Target target, List<Waiting> due) throws InterruptedException {
+    private void deliver(ClusterImage.Topic topic, Target target, List<PendingRecord> due) throws InterruptedException {
         if (!due.isEmpty()) {
             int afterSuccess = Math.min(MAX_RECORDS, 4 * maxRecords);
             maxRecords = Math.max(1, due.size() / 8);

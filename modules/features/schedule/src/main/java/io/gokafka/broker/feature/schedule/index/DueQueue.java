@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** Pending records in delivery order: a binary heap that can remove any record. A record is in at most one queue. One thread at a time. */
 final class DueQueue {
-    private final ArrayList<Waiting> heap = new ArrayList<>();
+    private final ArrayList<PendingRecord> heap = new ArrayList<>();
     private int largestSize;
 
     int size() {
@@ -20,22 +20,22 @@ final class DueQueue {
         return heap.isEmpty() ? Long.MAX_VALUE : heap.getFirst().due();
     }
 
-    boolean contains(Waiting record) {
+    boolean contains(PendingRecord record) {
         return record.position < heap.size() && heap.get(record.position).equals(record);
     }
 
-    void add(Waiting record) {
+    void add(PendingRecord record) {
         heap.add(record);
         largestSize = Math.max(largestSize, heap.size());
         moveUp(record, heap.size() - 1);
     }
 
     /** Returns whether the queue had the record. */
-    boolean remove(Waiting record) {
+    boolean remove(PendingRecord record) {
         if (!contains(record)) {
             return false;
         }
-        Waiting last = heap.removeLast();
+        PendingRecord last = heap.removeLast();
         if (!last.equals(record)) {
             moveUp(last, moveGapDown(record.position));
         }
@@ -53,15 +53,15 @@ final class DueQueue {
     }
 
     /** All records, in no order. The view changes with the queue. */
-    List<Waiting> unordered() {
+    List<PendingRecord> unordered() {
         return Collections.unmodifiableList(heap);
     }
 
     /** Visits the records in order until the visitor returns false. The cost depends only on the number of visits. */
-    void visitWhile(Predicate<Waiting> visitor) {
-        PriorityQueue<Waiting> candidates = new PriorityQueue<>(Waiting.ORDER);
+    void visitWhile(Predicate<PendingRecord> visitor) {
+        PriorityQueue<PendingRecord> candidates = new PriorityQueue<>(PendingRecord.ORDER);
         heap.stream().limit(1).forEach(candidates::add);
-        for (Waiting next = candidates.poll(); next != null && visitor.test(next); next = candidates.poll()) {
+        for (PendingRecord next = candidates.poll(); next != null && visitor.test(next); next = candidates.poll()) {
             int left = 2 * next.position + 1;
             for (int child = left; child <= left + 1 && child < heap.size(); child++) {
                 candidates.add(heap.get(child));
@@ -83,7 +83,7 @@ final class DueQueue {
         return gap;
     }
 
-    private void moveUp(Waiting record, int from) {
+    private void moveUp(PendingRecord record, int from) {
         int gap = from;
         while (gap > 0 && isEarlier(record, heap.get((gap - 1) / 2))) {
             put(heap.get((gap - 1) / 2), gap);
@@ -92,11 +92,11 @@ final class DueQueue {
         put(record, gap);
     }
 
-    private static boolean isEarlier(Waiting one, Waiting other) {
-        return Waiting.ORDER.compare(one, other) < 0;
+    private static boolean isEarlier(PendingRecord one, PendingRecord other) {
+        return PendingRecord.ORDER.compare(one, other) < 0;
     }
 
-    private void put(Waiting record, int position) {
+    private void put(PendingRecord record, int position) {
         heap.set(position, record);
         record.position = position;
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Limits the pending records in the partitions that one broker leads. Thread-safe. */
 public final class IndexBudget {
-    /** The heap size of a {@link Waiting} record, with its slots in the table and the queue. */
+    /** The heap size of a {@link PendingRecord} record, with its slots in the table and the queue. */
     public static final int RECORD_BYTES = 64;
 
     /** The minimum headroom beyond the limit, for records that are admitted concurrently. */

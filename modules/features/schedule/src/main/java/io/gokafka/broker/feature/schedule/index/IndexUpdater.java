@@ -61,7 +61,7 @@ final class IndexUpdater {
         return index;
     }
 
-    Optional<Waiting> find(ByteBuffer key) {
+    Optional<PendingRecord> find(ByteBuffer key) {
         return index.find(digests.of(key));
     }
 
@@ -142,7 +142,7 @@ final class IndexUpdater {
     }
 
     private void readTo(long end) {
-        Pace pace = new Pace();
+        Yielder pace = new Yielder();
         long stable = reader.lastStableOffset();
         while (applied < stable) {
             forgetUnstable();
@@ -174,7 +174,7 @@ final class IndexUpdater {
             if (key != null && due == NEVER) {
                 index.cancel(digests.of(key), record.offset());
             } else if (key != null) {
-                index.schedule(new Waiting(digests.of(key), record.offset(), due, Waiting.bytesOf(record)));
+                index.schedule(new PendingRecord(digests.of(key), record.offset(), due, PendingRecord.bytesOf(record)));
             }
         }
         fitIntoBudget();
@@ -231,7 +231,7 @@ final class IndexUpdater {
     }
 
     /** Removes the records by key, because a reload may have replaced the objects. */
-    void committed(ProducerIdentity transaction, List<Waiting> records) {
+    void committed(ProducerIdentity transaction, List<PendingRecord> records) {
         ownTransactions.remove(transaction);
         records.forEach(record -> index.cancel(record.key(), record.offset() + 1));
     }

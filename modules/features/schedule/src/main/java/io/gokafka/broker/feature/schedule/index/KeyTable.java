@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyTable {
     private static final int MIN_BUCKETS = 16;
 
-    private @Nullable Waiting[] buckets = new Waiting[MIN_BUCKETS];
+    private @Nullable PendingRecord[] buckets = new PendingRecord[MIN_BUCKETS];
     private int size;
 
     int size() {
@@ -15,8 +15,8 @@ final class KeyTable {
     }
 
     @Nullable
-    Waiting get(KeyDigest key) {
-        Waiting found = buckets[bucketOf(key.low())];
+    PendingRecord get(KeyDigest key) {
+        PendingRecord found = buckets[bucketOf(key.low())];
         while (found != null && (found.keyHigh != key.high() || found.keyLow != key.low())) {
             found = found.next;
         }
@@ -24,7 +24,7 @@ final class KeyTable {
     }
 
     /** Adds a record whose key is not in the table. */
-    void add(Waiting record) {
+    void add(PendingRecord record) {
         link(record);
         if (++size > buckets.length) {
             resize(2 * buckets.length);
@@ -32,9 +32,9 @@ final class KeyTable {
     }
 
     /** Removes a record that is in the table. */
-    void remove(Waiting record) {
+    void remove(PendingRecord record) {
         int bucket = bucketOf(record.keyLow);
-        Waiting before = Objects.requireNonNull(buckets[bucket]);
+        PendingRecord before = Objects.requireNonNull(buckets[bucket]);
         if (before.equals(record)) {
             buckets[bucket] = record.next;
         } else {
@@ -49,19 +49,19 @@ final class KeyTable {
         }
     }
 
-    private void link(Waiting record) {
+    private void link(PendingRecord record) {
         int bucket = bucketOf(record.keyLow);
         record.next = buckets[bucket];
         buckets[bucket] = record;
     }
 
     private void resize(int length) {
-        @Nullable Waiting[] old = buckets;
-        buckets = new Waiting[length];
-        for (Waiting first : old) {
-            Waiting record = first;
+        @Nullable PendingRecord[] old = buckets;
+        buckets = new PendingRecord[length];
+        for (PendingRecord first : old) {
+            PendingRecord record = first;
             while (record != null) {
-                Waiting next = record.next;
+                PendingRecord next = record.next;
                 link(record);
                 record = next;
             }

@@ -9,7 +9,7 @@ final class Page {
     private static final int MAX_BYTES = 2 << 20;
 
     private final int maxRecords;
-    private final List<Waiting> records = new ArrayList<>();
+    private final List<PendingRecord> records = new ArrayList<>();
     private long bytes;
 
     Page(int maxRecords) {
@@ -17,7 +17,7 @@ final class Page {
     }
 
     /** Returns false, and adds nothing, when the page is full. */
-    boolean add(Waiting record) {
+    boolean add(PendingRecord record) {
         if (records.size() == maxRecords || (!records.isEmpty() && bytes + record.bytes() > MAX_BYTES)) {
             return false;
         }
@@ -25,7 +25,7 @@ final class Page {
         return records.add(record);
     }
 
-    List<Waiting> records() {
+    List<PendingRecord> records() {
         return records;
     }
 }

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  * through a {@link #beginRefill refill}.
  */
 final class ScheduleIndex {
-    private static final Waiting NO_HORIZON = new Waiting(new KeyDigest(0, 0), Long.MAX_VALUE, Long.MAX_VALUE, 0);
+    private static final PendingRecord NO_HORIZON =
+            new PendingRecord(new KeyDigest(0, 0), Long.MAX_VALUE, Long.MAX_VALUE, 0);
     private static final int HORIZON_SAMPLES = 100;
 
     private final KeyTable keys = new KeyTable();
@@ -25,9 +26,9 @@ final class ScheduleIndex {
     /** The records that the target currently rejects. */
     private final DueQueue refused = new DueQueue();
 
-    private Waiting horizon = NO_HORIZON;
+    private PendingRecord horizon = NO_HORIZON;
     private long dropped;
-    private Waiting horizonBeforeRefill = NO_HORIZON;
+    private PendingRecord horizonBeforeRefill = NO_HORIZON;
     private long refillEnd;
 
     int size() {
@@ -43,19 +44,20 @@ final class ScheduleIndex {
         return refused.size();
     }
 
-    Optional<Waiting> find(KeyDigest key) {
+    Optional<PendingRecord> find(KeyDigest key) {
         return Optional.ofNullable(keys.get(key));
     }
 
     /** Applies a committed record with a value. */
-    void schedule(Waiting record) {
+    void schedule(PendingRecord record) {
         cancel(record.key(), record.offset());
         // The log still has delivered records, which would fill the index before their tombstones are read.
-        boolean wasIndexed = record.offset() < refillEnd && Waiting.ORDER.compare(record, horizonBeforeRefill) < 0;
+        boolean wasIndexed =
+                record.offset() < refillEnd && PendingRecord.ORDER.compare(record, horizonBeforeRefill) < 0;
         if (wasIndexed || keys.get(record.key()) != null) {
             return;
         }
-        if (Waiting.ORDER.compare(record, horizon) < 0) {
+        if (PendingRecord.ORDER.compare(record, horizon) < 0) {
             keys.add(record);
             ready.add(record);
         } else {
@@ -65,13 +67,13 @@ final class ScheduleIndex {
 
     /** Applies a committed tombstone. */
     void cancel(KeyDigest key, long offset) {
-        Waiting known = keys.get(key);
+        PendingRecord known = keys.get(key);
         if (known != null && known.offset() < offset) {
             remove(known);
         }
     }
 
-    private void remove(Waiting record) {
+    private void remove(PendingRecord record) {
         if (ready.remove(record) || held.remove(record) || refused.remove(record)) {
             keys.remove(record);
         }
@@ -79,7 +81,7 @@ final class ScheduleIndex {
 
     /** Keeps a key's record from delivery until {@link #releaseHeld}. Returns whether the index has the key. */
     boolean hold(KeyDigest key) {
-        Waiting known = keys.get(key);
+        PendingRecord known = keys.get(key);
         if (known != null && (ready.remove(known) || refused.remove(known))) {
             held.add(known);
         }
@@ -91,7 +93,7 @@ final class ScheduleIndex {
     }
 
     /** Keeps a record from delivery until {@link #releaseRefused}. */
-    void refuse(Waiting record) {
+    void refuse(PendingRecord record) {
         if (ready.remove(record)) {
             refused.add(record);
         }
@@ -101,11 +103,11 @@ final class ScheduleIndex {
         refused.moveAllTo(ready);
     }
 
-    boolean isReady(Waiting record) {
+    boolean isReady(PendingRecord record) {
         return ready.contains(record);
     }
 
-    boolean isHeld(Waiting record) {
+    boolean isHeld(PendingRecord record) {
         return held.contains(record);
     }
 
@@ -123,18 +125,18 @@ final class ScheduleIndex {
     }
 
     /** The first records that can be delivered at the given time. */
-    List<Waiting> due(long time, Page page) {
+    List<PendingRecord> due(long time, Page page) {
         ready.visitWhile(record -> record.due() <= time && page.add(record));
         return page.records();
     }
 
     /** The first records from a due time and an offset on. Held and rejected records are included. */
-    List<Waiting> list(long fromTime, long fromOffset, int limit) {
-        PriorityQueue<Waiting> first = new PriorityQueue<>(Waiting.ORDER.reversed());
+    List<PendingRecord> list(long fromTime, long fromOffset, int limit) {
+        PriorityQueue<PendingRecord> first = new PriorityQueue<>(PendingRecord.ORDER.reversed());
         for (DueQueue queue : List.of(ready, held, refused)) {
-            for (Waiting record : queue.unordered()) {
+            for (PendingRecord record : queue.unordered()) {
                 if (record.compareTo(fromTime, fromOffset) >= 0
-                        && (first.size() < limit || Waiting.ORDER.compare(record, first.element()) < 0)) {
+                        && (first.size() < limit || PendingRecord.ORDER.compare(record, first.element()) < 0)) {
                     first.add(record);
                     if (first.size() > limit) {
                         first.remove();
@@ -142,26 +144,26 @@ final class ScheduleIndex {
                 }
             }
         }
-        return first.stream().sorted(Waiting.ORDER).toList();
+        return first.stream().sorted(PendingRecord.ORDER).toList();
     }
 
     /** Drops about the latest quarter of the ready records. Returns false when too few records are ready. */
     boolean dropLatest() {
-        List<Waiting> all = ready.unordered();
+        List<PendingRecord> all = ready.unordered();
         if (all.size() < HORIZON_SAMPLES) {
             return false;
         }
-        Waiting firstDropped = IntStream.range(0, HORIZON_SAMPLES)
+        PendingRecord firstDropped = IntStream.range(0, HORIZON_SAMPLES)
                 .mapToObj(i -> all.get((int) ((long) i * all.size() / HORIZON_SAMPLES)))
-                .sorted(Waiting.ORDER)
+                .sorted(PendingRecord.ORDER)
                 .toList()
                 .get(HORIZON_SAMPLES * 3 / 4);
-        List<Waiting> latest = all.stream()
-                .filter(record -> Waiting.ORDER.compare(record, firstDropped) >= 0)
+        List<PendingRecord> latest = all.stream()
+                .filter(record -> PendingRecord.ORDER.compare(record, firstDropped) >= 0)
                 .toList();
         latest.reversed().forEach(this::remove);
         dropped += latest.size();
-        horizon = Collections.min(List.of(horizon, firstDropped), Waiting.ORDER);
+        horizon = Collections.min(List.of(horizon, firstDropped), PendingRecord.ORDER);
         return true;
     }
 

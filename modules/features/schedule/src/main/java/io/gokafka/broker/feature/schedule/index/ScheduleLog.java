@@ -34,12 +34,12 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
     }
 
     /** The content of pending records by offset, in a new map. A record is missing if compaction has replaced it with a newer one. */
-    public Map<Long, Record> load(List<Waiting> wanted) {
-        Deque<Waiting> rest = wanted.stream()
-                .sorted(Comparator.comparingLong(Waiting::offset))
+    public Map<Long, Record> load(List<PendingRecord> wanted) {
+        Deque<PendingRecord> rest = wanted.stream()
+                .sorted(Comparator.comparingLong(PendingRecord::offset))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         Map<Long, Record> found = HashMap.newHashMap(wanted.size());
-        Pace pace = new Pace();
+        Yielder pace = new Yielder();
         while (!rest.isEmpty()) {
             long from = rest.element().offset();
             long next = read(
@@ -51,10 +51,10 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
     }
 
     /** A read returns at least one batch. Further ones are only worth reading while their records are wanted. */
-    private static int adjacentBytes(Deque<Waiting> rest) {
+    private static int adjacentBytes(Deque<PendingRecord> rest) {
         long offset = rest.element().offset();
         int bytes = 0;
-        for (Waiting record : rest) {
+        for (PendingRecord record : rest) {
             if (record.offset() != offset++ || bytes >= READ_BYTES) {
                 break;
             }
@@ -63,7 +63,7 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
         return Math.min(bytes, READ_BYTES);
     }
 
-    private static void pick(RawRecords records, Deque<Waiting> rest, Map<Long, Record> found) {
+    private static void pick(RawRecords records, Deque<PendingRecord> rest, Map<Long, Record> found) {
         for (RawRecord record : records) {
             skipBelow(record.offset(), rest);
             if (rest.isEmpty()) {
@@ -75,7 +75,7 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
         }
     }
 
-    private static void skipBelow(long offset, Deque<Waiting> rest) {
+    private static void skipBelow(long offset, Deque<PendingRecord> rest) {
         while (!rest.isEmpty() && rest.element().offset() < offset) {
             rest.remove();
         }

@@ -20,8 +20,8 @@ final class ScheduleIndexTest {
     void agreesWithAPlainMapWhileItGrowsAndShrinks(int seed) {
         Random random = new Random(seed);
         ScheduleIndex index = new ScheduleIndex();
-        Map<KeyDigest, Waiting> model = new HashMap<>();
-        Set<Waiting> held = new HashSet<>();
+        Map<KeyDigest, PendingRecord> model = new HashMap<>();
+        Set<PendingRecord> held = new HashSet<>();
         for (int offset = 0; offset < 20_000; offset++) {
             int number = random.nextInt(500);
             KeyDigest key = new KeyDigest(number, number % 100);
@@ -30,7 +30,7 @@ final class ScheduleIndexTest {
                 assertEquals(model.containsKey(key), index.hold(key));
                 index.find(key).ifPresent(held::add);
             } else if (random.nextInt(20) < (grows ? 17 : 1)) {
-                Waiting record = new Waiting(key, offset, random.nextInt(100), 1);
+                PendingRecord record = new PendingRecord(key, offset, random.nextInt(100), 1);
                 index.schedule(record);
                 model.put(key, record);
             } else {
@@ -38,8 +38,8 @@ final class ScheduleIndexTest {
                 model.remove(key);
             }
             if (offset % 50 == 0) {
-                List<Waiting> sorted = model.values().stream()
-                        .sorted(Comparator.comparingLong(Waiting::due).thenComparingLong(Waiting::offset))
+                List<PendingRecord> sorted = model.values().stream()
+                        .sorted(Comparator.comparingLong(PendingRecord::due).thenComparingLong(PendingRecord::offset))
                         .toList();
                 assertEquals(sorted.size(), index.size());
                 assertEquals(
@@ -62,9 +62,9 @@ final class ScheduleIndexTest {
     @Test
     void aPageEndsByBytesButHasAnyFirstRecord() {
         ScheduleIndex index = new ScheduleIndex();
-        Waiting large = new Waiting(new KeyDigest(1, 1), 0, 0, 30 << 20);
+        PendingRecord large = new PendingRecord(new KeyDigest(1, 1), 0, 0, 30 << 20);
         index.schedule(large);
-        index.schedule(new Waiting(new KeyDigest(2, 2), 1, 0, 1));
+        index.schedule(new PendingRecord(new KeyDigest(2, 2), 1, 0, 1));
 
         assertEquals(List.of(large), index.due(0, new Page(10)));
     }
