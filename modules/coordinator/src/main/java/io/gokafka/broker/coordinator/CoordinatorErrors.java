@@ -40,32 +40,32 @@ public record CoordinatorErrors(String notCoordinator) {
 
     /** Whether a future has failed with this code. */
     public static boolean hasCode(Throwable failure, ErrorCode code) {
-        return cause(failure) instanceof RequestException refused && refused.code() == code;
+        return cause(failure) instanceof RequestException rejected && rejected.code() == code;
     }
 
     /** Whether a future has failed with a retriable error. */
     public static boolean isRetriable(Throwable failure) {
-        return cause(failure) instanceof RequestException refused
-                && refused.code().isRetriable();
+        return cause(failure) instanceof RequestException rejected
+                && rejected.code().isRetriable();
     }
 
     private Throwable forClient(Throwable cause) {
-        if (!(cause instanceof RequestException refused)) {
+        if (!(cause instanceof RequestException rejected)) {
             return cause;
         }
-        return refused.code() == ErrorCode.NOT_LEADER
+        return rejected.code() == ErrorCode.NOT_LEADER
                 ? new RequestException(new Failure(
                         ErrorCode.NOT_COORDINATOR,
                         notCoordinator,
-                        refused.failure().leader()))
-                : printable(refused);
+                        rejected.failure().leader()))
+                : printable(rejected);
     }
 
-    private static RequestException printable(RequestException refused) {
-        Failure failure = refused.failure();
+    private static RequestException printable(RequestException rejected) {
+        Failure failure = rejected.failure();
         String message = Printable.message(failure.message());
         return message.equals(failure.message())
-                ? refused
+                ? rejected
                 : new RequestException(new Failure(failure.code(), message, failure.leader()));
     }
 }

@@ -40,7 +40,7 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
 
     private static final MemoryBudget READS =
             MemoryAccount.HEAP.pooled("internal-topics", MemoryAccount.HEAP.partOfHeap(128));
-    private static final MemoryBudget ANSWERS =
+    private static final MemoryBudget RESPONSES =
             MemoryAccount.HEAP.pooled("internal-topics", MemoryAccount.HEAP.partOfHeap(32));
 
     private final TopicPartition name;
@@ -118,7 +118,7 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
     public LogSlice fetch(long offset, int maxBytes, Isolation isolation) {
         // A fetch holds the responses for many partitions, so it must not wait for memory. The consumer will fetch
         // again.
-        long room = Math.min(MAX_FETCH_BYTES, ANSWERS.available() / 4);
+        long room = Math.min(MAX_FETCH_BYTES, RESPONSES.available() / 4);
         if (room <= 0) {
             return LogSlice.EMPTY;
         }
@@ -129,7 +129,7 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
             ByteBuffer all = ByteBuffer.allocate(
                     batches.stream().mapToInt(RecordBatch::sizeInBytes).sum());
             batches.forEach(batch -> all.put(batch.buffer()));
-            return new ReservedSlice(LogSlice.of(all.flip()), ANSWERS.reserveAnyway(all.capacity()));
+            return new ReservedSlice(LogSlice.of(all.flip()), RESPONSES.reserveAnyway(all.capacity()));
         }
     }
 

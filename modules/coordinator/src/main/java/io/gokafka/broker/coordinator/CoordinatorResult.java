@@ -31,23 +31,24 @@ public final class CoordinatorResult<T> {
     }
 
     /** Appends the records atomically, and responds once the decision is final. */
-    public static <T> CoordinatorResult<T> of(List<StateRecord> records, T answer) {
-        return deferred(records, () -> CompletableFuture.completedFuture(answer));
+    public static <T> CoordinatorResult<T> of(List<StateRecord> records, T response) {
+        return deferred(records, () -> CompletableFuture.completedFuture(response));
     }
 
     /** Changes nothing, and responds once leadership is confirmed. */
-    public static <T> CoordinatorResult<T> unchanged(T answer) {
-        return of(List.of(), answer);
+    public static <T> CoordinatorResult<T> unchanged(T response) {
+        return of(List.of(), response);
     }
 
     /**
      * Appends the records atomically, and lets an action produce the response. Later decisions for the key do not wait for the action's
      * future.
      *
-     * @param answer called once the decision is final, and never if it fails
+     * @param response called once the decision is final, and never if it fails
      */
-    public static <T> CoordinatorResult<T> deferred(List<StateRecord> records, Supplier<CompletableFuture<T>> answer) {
-        return new CoordinatorResult<>(new Decision<>(records, answer), _ -> {});
+    public static <T> CoordinatorResult<T> deferred(
+            List<StateRecord> records, Supplier<CompletableFuture<T>> response) {
+        return new CoordinatorResult<>(new Decision<>(records, response), _ -> {});
     }
 
     /**

@@ -51,7 +51,7 @@ public final class ImageTopics implements TopicView {
     }
 
     @Override
-    public boolean isCopy(String topic) {
+    public boolean isReadOnlyCopy(String topic) {
         ClusterImage image = images.get().image();
         return !image.copies().all().isEmpty()
                 && image.topic(topic)

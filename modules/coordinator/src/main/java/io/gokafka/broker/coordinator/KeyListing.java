@@ -82,9 +82,9 @@ public final class KeyListing<C extends Coordinator, T> {
         Map<Integer, Set<BrokerId>> gaps = runtime.gaps().open();
         try {
             return listWith(gaps);
-        } catch (RequestException refused) {
+        } catch (RequestException rejected) {
             runtime.gaps().keep(gaps);
-            throw refused;
+            throw rejected;
         }
     }
 

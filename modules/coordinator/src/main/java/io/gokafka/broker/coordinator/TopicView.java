@@ -23,8 +23,8 @@ public interface TopicView {
     /** The names of all topics. Returns the same instance as long as no topic has changed, so calls are cheap. */
     Set<String> names();
 
-    /** Whether the topic is a read-only mirror maintained by a link. */
-    default boolean isCopy(String topic) {
+    /** Whether the topic is read-only because a link or a restore is filling it. */
+    default boolean isReadOnlyCopy(String topic) {
         return false;
     }
 

@@ -64,7 +64,7 @@ final class ClassicCoordinator {
     private final Decider<GroupsState> decider;
     private final int maxGroups;
     private final LiveGroups groups;
-    private final ParkedRequests waiters = new ParkedRequests();
+    private final ParkedRequests parked = new ParkedRequests();
     private final AtomicInteger leadership = new AtomicInteger();
 
     /** Groups with a tick in progress, so that ticks do not pile up behind a slow log. */
@@ -101,12 +101,12 @@ final class ClassicCoordinator {
      * INVALID_SESSION_TIMEOUT} or {@code GROUP_FULL}, or with {@code REBALANCE_IN_PROGRESS} if the member has sent a newer join.
      */
     Attempt<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
-        Optional<RequestException> refusal = refusal(request);
+        Optional<RequestException> rejection = rejection(request);
         return new Attempt<>(request.group(), (state, live) -> {
-            refusal.ifPresent(why -> {
+            rejection.ifPresent(why -> {
                 throw why;
             });
-            ShareDecisions.refuseIfShare(state.group(request.group()), ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+            ShareDecisions.rejectIfShare(state.group(request.group()), ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
             if (live.isIdle()) {
                 checkRoom(state, request.group(), caller);
             }
@@ -151,7 +151,7 @@ final class ClassicCoordinator {
     CompletableFuture<Void> tick() {
         if (!operations.isLeaderReady()) {
             // A request may have slipped in while leadership was being lost.
-            waiters.failAll(notCoordinator());
+            parked.failAll(notCoordinator());
             return CompletableFuture.completedFuture(null);
         }
         return operations
@@ -164,7 +164,7 @@ final class ClassicCoordinator {
     /** Discards unstored state and fails waiting requests after a leadership change. */
     void onLeadership(boolean leading) {
         int now = leadership.incrementAndGet();
-        waiters.failAll(notCoordinator());
+        parked.failAll(notCoordinator());
         if (!leading) {
             var _ = operations.readUnconfirmed(state -> {
                 groups.belongTo(now);
@@ -188,7 +188,7 @@ final class ClassicCoordinator {
         return groups.names().stream()
                 .sorted()
                 .map(state::group)
-                .filter(group -> group.isVoid() && current(group).isPresent());
+                .filter(group -> group.isAbsent() && current(group).isPresent());
     }
 
     /** The state of a classic group. Call on the state's thread. */
@@ -215,7 +215,7 @@ final class ClassicCoordinator {
      */
     void checkCommit(Group group, Optional<CommitOffsets.Member> member, boolean inTransaction) {
         LiveGroup live = open(group);
-        boolean nobody = live.toGeneration().members().isEmpty() && group.isVoid();
+        boolean nobody = live.toGeneration().members().isEmpty() && group.isAbsent();
         if (nobody && member.filter(m -> m.epoch() >= 0).isPresent()) {
             groups.close(live);
             throw new RequestException(ErrorCode.ILLEGAL_GENERATION, "group " + group.name() + " does not exist");
@@ -244,7 +244,7 @@ final class ClassicCoordinator {
 
     /** The number of parked requests, for tests. */
     int waiting() {
-        return waiters.count();
+        return parked.count();
     }
 
     /** The number of groups with unstored state, for tests. */
@@ -267,11 +267,11 @@ final class ClassicCoordinator {
         CoordinatorResult<R> result(GroupsState state) {
             LiveGroup live = open(state.group(name));
             try {
-                CompletableFuture<R> answer = waiters.add(step.apply(state, live));
+                CompletableFuture<R> response = parked.add(step.apply(state, live));
                 Optional<ClassicGeneration> change = live.toStore();
-                CoordinatorResult<R> result = CoordinatorResult.deferred(records(name, change), () -> answer);
+                CoordinatorResult<R> result = CoordinatorResult.deferred(records(name, change), () -> response);
                 return change.isPresent()
-                        ? result.whenSettled(failure -> settle(name, failure.map(ClassicCoordinator::refusal)))
+                        ? result.whenSettled(failure -> settle(name, failure.map(ClassicCoordinator::rejection)))
                         : result;
             } finally {
                 groups.close(live);
@@ -291,7 +291,7 @@ final class ClassicCoordinator {
         }
     }
 
-    private static Optional<RequestException> refusal(JoinGroup request) {
+    private static Optional<RequestException> rejection(JoinGroup request) {
         try {
             ClassicLimits.check(request);
             return Optional.empty();
@@ -310,9 +310,9 @@ final class ClassicCoordinator {
         long stored = state.groups().size();
         // The live groups include the new group.
         LongPredicate hasRoom = live -> state.memory().hasRoomForKey(name, stored + live - 1, maxGroups);
-        if (state.group(name).isVoid()
+        if (state.group(name).isAbsent()
                 && !hasRoom.test(groups.size()) // otherwise there is no need to count
-                && !hasRoom.test(groups.count(known -> state.group(known).isVoid()))) {
+                && !hasRoom.test(groups.count(known -> state.group(known).isAbsent()))) {
             throw GroupWriter.full(name, maxGroups);
         }
         state.admit(name, caller);
@@ -377,7 +377,7 @@ final class ClassicCoordinator {
 
     private static @Nullable Void report(@Nullable Throwable failure) {
         if (failure != null) {
-            RequestException cause = refusal(failure);
+            RequestException cause = rejection(failure);
             LOG.log(
                     cause.code().isRetriable() ? Level.DEBUG : Level.ERROR,
                     "Classic group maintenance failed and will be retried",
@@ -386,9 +386,9 @@ final class ClassicCoordinator {
         return null;
     }
 
-    private static RequestException refusal(Throwable failure) {
+    private static RequestException rejection(Throwable failure) {
         return switch (failure) {
-            case CompletionException e when e.getCause() != null -> refusal(e.getCause());
+            case CompletionException e when e.getCause() != null -> rejection(e.getCause());
             case RequestException e when e.code() == ErrorCode.NOT_LEADER -> notCoordinator();
             case RequestException e -> e;
             default -> new RequestException(ErrorCode.INTERNAL, "internal broker error: " + failure);

@@ -59,13 +59,13 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
         if (!request.memberId().isEmpty()) {
             request.instanceId().ifPresent(name -> StaticMembers.check(group, name, id));
         }
-        ConsumerSubscription told = subscription(group, request);
-        MemberUpdate entrant = StaticMembers.entrant(group, id, introduced(request, caller, told));
-        if (entrant.before().isEmpty()) {
+        ConsumerSubscription reported = subscription(group, request);
+        MemberUpdate update = StaticMembers.update(group, id, introduced(request, caller, reported));
+        if (update.before().isEmpty()) {
             membership.checkRoom(group);
         }
-        int known = entrant.before().map(Member::epoch).orElse(0);
-        MemberUpdate.Progress progress = entrant.proceed(group, known, Optional.of(told.owned()), topics, now);
+        int known = update.before().map(Member::epoch).orElse(0);
+        MemberUpdate.Progress progress = update.proceed(group, known, Optional.of(reported.owned()), topics, now);
         Outcome<Boolean> next = migration.downgrading(group, new Outcome<>(progress.changes(), true));
         boolean rebalances =
                 next.changes().size() > progress.changes().size() && !Downgrade.keepsAssignment(group, next.changes());
@@ -120,12 +120,12 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
         return member;
     }
 
-    private Member introduced(JoinGroup request, RequestContext caller, ConsumerSubscription told) {
-        Identity who = MemberDescriptions.identity(caller, request.instanceId(), told.rack());
+    private Member introduced(JoinGroup request, RequestContext caller, ConsumerSubscription reported) {
+        Identity who = MemberDescriptions.identity(caller, request.instanceId(), reported.rack());
         return Member.joining(
                         who,
                         MemberDescriptions.rebalanceTimeout(request.rebalanceTimeout()),
-                        Subscription.to(Upgrade.valid(told.topics())))
+                        Subscription.to(Upgrade.valid(reported.topics())))
                 .speakingClassic(new ClassicTraits(request.sessionTimeout(), request.protocols()));
     }
 

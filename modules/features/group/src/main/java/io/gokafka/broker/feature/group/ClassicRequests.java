@@ -59,12 +59,12 @@ final class ClassicRequests {
     CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         String name = request.group();
         String newId = ClassicRules.newMemberId(request.instanceId().orElse(caller.clientId()), uniqueness.get());
-        sessions.heard(name, request.memberId());
+        sessions.onRequest(name, request.memberId());
         return decide(
                 name,
                 group -> members.join(group, request, caller, newId, clock.millis()),
-                answer -> {
-                    if (answer instanceof JoinGroup.Joined joined) {
+                response -> {
+                    if (response instanceof JoinGroup.Joined joined) {
                         sessions.joined(name, joined.memberId(), request.sessionTimeout());
                     }
                 },
@@ -73,21 +73,21 @@ final class ClassicRequests {
     }
 
     CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
-        sessions.heard(request.group(), request.memberId());
+        sessions.onRequest(request.group(), request.memberId());
         return decide(
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(members.sync(group, request))),
-                answer -> {},
+                response -> {},
                 classic.sync(request),
                 true);
     }
 
     CompletableFuture<ClassicHeartbeat.Result> heartbeat(ClassicHeartbeat request) {
-        sessions.heard(request.group(), request.memberId());
+        sessions.onRequest(request.group(), request.memberId());
         return decide(
                 request.group(),
                 group -> Outcome.unchanged(Optional.of(heartbeat(group, request))),
-                answer -> {},
+                response -> {},
                 classic.heartbeat(request),
                 false);
     }
@@ -96,7 +96,7 @@ final class ClassicRequests {
         return decide(
                 request.group(),
                 group -> leaving.leave(group, request, clock.millis()),
-                answer -> {},
+                response -> {},
                 classic.leave(request),
                 true);
     }
@@ -120,7 +120,7 @@ final class ClassicRequests {
      * Checks the group's protocol and handles the request in the same decision.
      *
      * @param byCoordinator handles a consumer-protocol group; returns no response if the group has just become classic
-     * @param told receives the coordinator's response once it is committed
+     * @param onResponse receives the coordinator's response once it is committed
      * @param byMembers handles a classic group
      * @param needsConfirmation see {@link CoordinatorResult#unconfirmed}; a successful heartbeat tells the member nothing new, and needs
      *     none
@@ -128,16 +128,16 @@ final class ClassicRequests {
     private <T> CompletableFuture<T> decide(
             String name,
             Function<Group, Outcome<Optional<T>>> byCoordinator,
-            Consumer<T> told,
+            Consumer<T> onResponse,
             ClassicCoordinator.Attempt<T> byMembers,
             boolean needsConfirmation) {
         return writer.decider().decide(name, state -> {
             Group group = state.group(name);
             CoordinatorResult<T> result = group.members().isEmpty()
                     ? byMembers.result(state)
-                    : writer.result(state, name, byCoordinator.apply(group)).then(answer -> {
-                        answer.ifPresent(told);
-                        return answer.map(CompletableFuture::completedFuture).orElseGet(byMembers::decide);
+                    : writer.result(state, name, byCoordinator.apply(group)).then(response -> {
+                        response.ifPresent(onResponse);
+                        return response.map(CompletableFuture::completedFuture).orElseGet(byMembers::decide);
                     });
             return needsConfirmation ? result : result.unconfirmed();
         });

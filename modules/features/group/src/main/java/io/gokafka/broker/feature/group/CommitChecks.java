@@ -20,7 +20,7 @@ import java.util.Optional;
 record CommitChecks(ClassicCoordinator classic) {
     /** Accepts a current member or, while the group is empty, any client that does not claim to be a member. */
     void checkCommit(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
-        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
+        ShareDecisions.rejectIfShare(group, ErrorCode.UNKNOWN_GROUP);
         if (!group.members().isEmpty()) {
             CommitOffsets.Member member = by.orElseThrow(() -> notEmpty(group));
             checkEpoch(group, member, partitions);
@@ -36,7 +36,7 @@ record CommitChecks(ClassicCoordinator classic) {
      * none (KIP-447). The producer epoch fences zombies instead.
      */
     void checkInTransaction(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
-        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
+        ShareDecisions.rejectIfShare(group, ErrorCode.UNKNOWN_GROUP);
         if (by.isEmpty()) {
             return;
         }
@@ -49,7 +49,7 @@ record CommitChecks(ClassicCoordinator classic) {
 
     /** Accepts any client, but one that claims to be a member must be a current one. */
     static void checkFetch(Group group, Optional<CommitOffsets.Member> by) {
-        if (by.isEmpty() || group.isVoid() || group.classic().isPresent()) {
+        if (by.isEmpty() || group.isAbsent() || group.classic().isPresent()) {
             return;
         }
         CommitOffsets.Member claimed = by.get();

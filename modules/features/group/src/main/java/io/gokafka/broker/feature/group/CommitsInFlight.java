@@ -27,7 +27,7 @@ final class CommitsInFlight {
         }
 
         /** Whether one of the producer's transactions may have ended since this commit began, in which case it must be verified again. */
-        boolean isVoid(long transaction) {
+        boolean isInvalidated(long transaction) {
             return transaction <= ended;
         }
     }
@@ -65,7 +65,7 @@ final class CommitsInFlight {
     }
 
     /** Invalidates all verifications, because another leader may have ended transactions in the meantime. */
-    synchronized void voidAll() {
+    synchronized void invalidateAll() {
         open.values().forEach(all -> all.forEach(commit -> commit.ended = Long.MAX_VALUE));
     }
 }

@@ -88,8 +88,8 @@ record DeadLetterGrant(Authorizer authorizer) {
     }
 
     private void require(RequestContext client, Right right) {
-        authorizer.check(client, right, REQUEST).ifPresent(refusal -> {
-            throw refusal.toException();
+        authorizer.check(client, right, REQUEST).ifPresent(rejection -> {
+            throw rejection.toException();
         });
     }
 

@@ -32,11 +32,12 @@ record Descriptions(ClassicCoordinator classic) {
         if (group.isShare()) {
             return ShareDecisions.describe(group);
         }
-        Optional<DescribeGroup.Result> told = group.members().isEmpty() ? classic.describe(group) : Optional.empty();
-        if (told.isPresent()) {
-            return readable(told.get());
+        Optional<DescribeGroup.Result> reported =
+                group.members().isEmpty() ? classic.describe(group) : Optional.empty();
+        if (reported.isPresent()) {
+            return readable(reported.get());
         }
-        if (group.isVoid()) {
+        if (group.isAbsent()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "group " + group.name() + " does not exist");
         }
         List<DescribeGroup.Member> members = group.members().entrySet().stream()
@@ -84,19 +85,19 @@ record Descriptions(ClassicCoordinator classic) {
 
     private static DescribeGroup.Member describe(Group group, String id, Member member) {
         DescribeGroup.Details more = new DescribeGroup.Details(
-                member.who().instanceId(),
-                member.who().rack(),
-                member.wants().pattern(),
+                member.identity().instanceId(),
+                member.identity().rack(),
+                member.subscription().pattern(),
                 List.copyOf(group.target(id)),
                 member.classic()
                         .map(traits -> new DescribeGroup.Classic(
                                 traits.protocol().metadata(), ClassicPayloads.assignment(member, traits))));
         return new DescribeGroup.Member(
                 id,
-                member.who().clientId(),
-                member.who().remote(),
+                member.identity().clientId(),
+                member.identity().remote(),
                 member.epoch(),
-                List.copyOf(member.wants().topics()),
+                List.copyOf(member.subscription().topics()),
                 List.copyOf(PartitionSets.union(member.assigned(), member.revoking())),
                 more);
     }

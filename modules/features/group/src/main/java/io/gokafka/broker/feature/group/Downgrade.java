@@ -94,9 +94,9 @@ record Downgrade(GroupSettings settings) {
     private static ClassicMember convert(Member member) {
         ClassicTraits traits = member.classic().orElseThrow();
         return new ClassicMember(
-                member.who().instanceId(),
-                member.who().clientId(),
-                member.who().remote(),
+                member.identity().instanceId(),
+                member.identity().clientId(),
+                member.identity().remote(),
                 traits.sessionTimeout(),
                 member.rebalanceTimeout(),
                 traits.protocols(),

@@ -74,8 +74,8 @@ final class GroupConfigHandlers {
                         Optional.ofNullable(configs.get(setting.key())).map(own -> new Fallback(own, Source.GROUP)),
                         setting.brokerKey()
                                 .filter(settings.values()::containsKey)
-                                .map(_ -> setting.usual(times)),
-                        setting.usual(ConsumerTimes.defaults())));
+                                .map(_ -> setting.defaultValue(times)),
+                        setting.defaultValue(ConsumerTimes.defaults())));
         Stream<DescribeConfig.Entry> ofShares = Arrays.stream(ShareGroupSetting.values())
                 .map(setting -> ConfigDescription.entry(
                         setting.key(),

@@ -131,7 +131,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             GroupConfigRules rules,
             List<Finding> findings) {
         for (String name : List.copyOf(there.keySet())) {
-            refusal(() -> rules.checkName(name)).ifPresent(reason -> {
+            rejection(() -> rules.checkName(name)).ifPresent(reason -> {
                 boolean losesOrder = name.equals(MODE) && ShareGroupSetting.isOrderedByKey(texts(there));
                 there.remove(name);
                 findings.add(
@@ -143,7 +143,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
                                         of(name, group)));
             });
         }
-        Map<String, String> why = refusals(texts(there), rules);
+        Map<String, String> why = rejections(texts(there), rules);
         // Otherwise a user of the source cluster could make these brokers write to any topic.
         String letters = texts(there).getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
         if (hasSecurity() && !letters.isEmpty() && !terms.ownsTopic().test(letters)) {
@@ -166,20 +166,20 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
     }
 
     /** The reason for each rejected setting, by name. Some values are only valid in combination, so the whole set is tried first. */
-    private static Map<String, String> refusals(Map<String, String> settings, GroupConfigRules rules) {
+    private static Map<String, String> rejections(Map<String, String> settings, GroupConfigRules rules) {
         Map<String, String> why = new TreeMap<>();
-        if (refusal(() -> rules.check(settings)).isPresent()) {
+        if (rejection(() -> rules.check(settings)).isPresent()) {
             Map<String, String> taken = new TreeMap<>();
             settings.forEach((name, value) -> {
                 taken.put(name, value);
-                refusal(() -> rules.check(taken)).ifPresent(reason -> why.put(name, reason));
+                rejection(() -> rules.check(taken)).ifPresent(reason -> why.put(name, reason));
                 taken.keySet().removeAll(why.keySet());
             });
         }
         return why;
     }
 
-    private static Optional<String> refusal(Runnable check) {
+    private static Optional<String> rejection(Runnable check) {
         try {
             check.run();
             return Optional.empty();

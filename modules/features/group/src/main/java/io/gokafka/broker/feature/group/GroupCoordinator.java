@@ -164,17 +164,17 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             RequestLimits.check(request);
             String group = request.group();
             String member = request.memberId();
-            sessions.heard(group, member);
+            sessions.onRequest(group, member);
             Function<Group, Outcome<GroupHeartbeat.Result>> decision = state ->
                     membership.heartbeat(state, request, caller, sessions.lastOwned(group, member), clock.millis());
-            CompletableFuture<GroupHeartbeat.Result> answer = writer.askedBy(caller)
+            CompletableFuture<GroupHeartbeat.Result> response = writer.forClient(caller)
                     .decide(
                             group,
                             state -> request.memberEpoch() == GroupHeartbeat.JOIN
                                     ? migration.upgrading(state, decision)
                                     : migration.downgrading(state, decision.apply(state)),
-                            result -> tellsNothingNew(request, result));
-            return answer.whenComplete((result, failure) -> {
+                            result -> reportsNothingNew(request, result));
+            return response.whenComplete((result, failure) -> {
                 if (failure == null && request.memberEpoch() >= GroupHeartbeat.JOIN) {
                     sessions.confirmed(group, member, request.owned().map(PartitionSets::copyOf));
                 }
@@ -183,7 +183,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /** True for most heartbeats. A member that a deposed leader briefly reassures is still fenced when it commits. */
-    private static boolean tellsNothingNew(GroupHeartbeat request, GroupHeartbeat.Result result) {
+    private static boolean reportsNothingNew(GroupHeartbeat request, GroupHeartbeat.Result result) {
         return request.memberEpoch() > GroupHeartbeat.JOIN
                 && result.memberEpoch() == request.memberEpoch()
                 && result.assignment().isEmpty();
@@ -277,7 +277,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             RequestLimits.check(request);
             return request.transaction()
                     .map(transaction -> transactional.commit(request, transaction, caller))
-                    .orElseGet(() -> writer.askedBy(caller)
+                    .orElseGet(() -> writer.forClient(caller)
                             .decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
         });
     }
@@ -299,7 +299,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /** This replica's pending transactional offsets. The read is unconfirmed, so some may have ended and others may be missing. */
-    public CompletableFuture<List<TransactionOffsets>> waitingOffsets() {
+    public CompletableFuture<List<TransactionOffsets>> pendingOffsets() {
         return operations.readUnconfirmed(TransactionOffsets::in);
     }
 

@@ -131,7 +131,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         new GroupConfigHandlers(kernel, ordering, settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
-            context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));
+            context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::check));
         });
         ClusterCaller cluster = kernel.caller();
         PortableStates.of(context)

@@ -105,17 +105,17 @@ final class GroupRules {
         request.transaction()
                 .ifPresent(in -> who.needs(
                         Right.transaction(Operation.WRITE, in.transaction().transactionalId())));
-        Map<TopicPartition, Failure> refused =
+        Map<TopicPartition, Failure> rejected =
                 who.check(Operation.READ, request.offsets().keySet());
-        if (refused.isEmpty()) {
+        if (rejected.isEmpty()) {
             return store(request, who, resets);
         }
         Map<TopicPartition, CommittedOffset> allowed = new HashMap<>(request.offsets());
-        allowed.keySet().removeAll(refused.keySet());
+        allowed.keySet().removeAll(rejected.keySet());
         return allowed.isEmpty()
-                ? CompletableFuture.completedFuture(new CommitOffsets.Result(refused))
+                ? CompletableFuture.completedFuture(new CommitOffsets.Result(rejected))
                 : store(request.withOffsets(allowed), who, resets)
-                        .thenApply(result -> new CommitOffsets.Result(both(refused, result.failures())));
+                        .thenApply(result -> new CommitOffsets.Result(both(rejected, result.failures())));
     }
 
     private static CompletableFuture<CommitOffsets.Result> store(
@@ -140,11 +140,11 @@ final class GroupRules {
     }
 
     private static CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request, Caller who) {
-        Map<TopicPartition, Failure> refused = who.check(Operation.READ, request.partitions());
+        Map<TopicPartition, Failure> rejected = who.check(Operation.READ, request.partitions());
         Set<TopicPartition> allowed = new HashSet<>(request.partitions());
-        allowed.removeAll(refused.keySet());
+        allowed.removeAll(rejected.keySet());
         return who.ask(new DeleteOffsets(request.group(), allowed))
-                .thenApply(result -> new DeleteOffsets.Result(both(refused, result.failures())));
+                .thenApply(result -> new DeleteOffsets.Result(both(rejected, result.failures())));
     }
 
     /** A requested partition is rejected instead of omitted, because a consumer would read that as "no offset" and reset its position. */

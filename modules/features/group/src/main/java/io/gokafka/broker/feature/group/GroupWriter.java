@@ -35,7 +35,7 @@ record GroupWriter(
     private static final long MAX_EXCESS = 64 << 20;
 
     /** The writer for a request that may create a group. */
-    GroupWriter askedBy(RequestContext caller) {
+    GroupWriter forClient(RequestContext caller) {
         return new GroupWriter(decider, classic, maxGroups, Optional.of(caller));
     }
 
@@ -63,7 +63,7 @@ record GroupWriter(
         return decider.decide(name, state -> {
             Outcome<T> outcome = rule.apply(state);
             CoordinatorResult<T> result = result(state, name, outcome);
-            return isHarmless.test(outcome.answer()) ? result.unconfirmed() : result;
+            return isHarmless.test(outcome.response()) ? result.unconfirmed() : result;
         });
     }
 
@@ -73,7 +73,7 @@ record GroupWriter(
         long growth = checkMemory(state, state.group(name), outcome.changes());
         Decision<T> encoded = outcome.toDecision();
         checkSize(encoded);
-        CoordinatorResult<T> result = CoordinatorResult.of(encoded.records(), outcome.answer());
+        CoordinatorResult<T> result = CoordinatorResult.of(encoded.records(), outcome.response());
         if (growth > 0) {
             // Many groups may be decided before the first of them is replayed.
             StateBudget budget = state.memory().budget();
@@ -84,7 +84,7 @@ record GroupWriter(
             return result;
         }
         boolean rebalances = !Downgrade.keepsAssignment(state.group(name), outcome.changes());
-        return result.then(answer -> handOver(name, rebalances).thenApply(_ -> answer));
+        return result.then(response -> handOver(name, rebalances).thenApply(_ -> response));
     }
 
     /** Releases the waiting requests of a group that leaves the classic protocol. Returns whether the group changes to the classic protocol. */
@@ -113,7 +113,7 @@ record GroupWriter(
     }
 
     private void checkRoom(GroupsState state, Group group, List<GroupRecord> changes) {
-        if (!changes.isEmpty() && group.isVoid() && !hasRoomForNew(state, group.name())) {
+        if (!changes.isEmpty() && group.isAbsent() && !hasRoomForNew(state, group.name())) {
             throw full(group.name(), maxGroups);
         }
         if (group.hasLongName()
@@ -134,12 +134,13 @@ record GroupWriter(
 
     /** Returns the bytes that the changes add. Removing a member is never rejected, even though the others' assignments grow. */
     private long checkMemory(GroupsState state, Group group, List<GroupRecord> changes) {
-        if (changes.isEmpty() || (!group.isVoid() && changes.stream().noneMatch(GroupWriter::adds))) {
+        if (changes.isEmpty() || (!group.isAbsent() && changes.stream().noneMatch(GroupWriter::adds))) {
             return 0;
         }
         client.ifPresent(caller -> state.admit(group.name(), caller));
-        long growth = changes.stream().mapToLong(group::growthBy).sum() + (group.isVoid() ? group.bytesWhenEmpty() : 0);
-        if (client.isEmpty() && (group.isVoid() || isImport(changes.getFirst()))) {
+        long growth =
+                changes.stream().mapToLong(group::growthBy).sum() + (group.isAbsent() ? group.bytesWhenEmpty() : 0);
+        if (client.isEmpty() && (group.isAbsent() || isImport(changes.getFirst()))) {
             state.memory().checkImport(growth, () -> "group '" + group.name() + "'");
         } else {
             state.checkGrowth(group.name(), growth);
@@ -149,7 +150,7 @@ record GroupWriter(
 
     private static boolean isImport(GroupRecord change) {
         return change instanceof GroupRecord.Offset offset
-                && offset.offset().filter(StoredOffset::isCopied).isPresent();
+                && offset.offset().filter(StoredOffset::isImported).isPresent();
     }
 
     private static boolean adds(GroupRecord change) {
@@ -163,10 +164,10 @@ record GroupWriter(
         };
     }
 
-    static RequestException full(String group, int most) {
+    static RequestException full(String group, int max) {
         return new RequestException(
                 ErrorCode.OVERLOADED,
-                "cannot create group " + group + " yet: its coordinator allows " + most
+                "cannot create group " + group + " yet: its coordinator allows " + max
                         + " groups (group-max-groups) and your team has used its share. Wait for empty groups to expire,"
                         + " or delete them with 'gokafka groups delete'");
     }

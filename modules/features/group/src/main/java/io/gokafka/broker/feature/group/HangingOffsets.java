@@ -31,10 +31,10 @@ public final class HangingOffsets {
     private static final System.Logger LOG = System.getLogger(HangingOffsets.class.getName());
 
     /** The first query comes early, because a coordinator forgets the outcome once the producer moves on. */
-    private static final Duration FIRST_QUESTION = Duration.ofSeconds(5);
+    private static final Duration FIRST_QUERY = Duration.ofSeconds(5);
 
     /** Each query makes all brokers list their producers. */
-    private static final Duration NEXT_QUESTION = Duration.ofSeconds(30);
+    private static final Duration NEXT_QUERY = Duration.ofSeconds(30);
 
     private record Found(GroupCoordinator coordinator, TransactionOffsets waiting) {
         Transaction transaction() {
@@ -62,7 +62,7 @@ public final class HangingOffsets {
     }
 
     /** Runs one check. Sends no requests unless offsets have been pending since an earlier check. */
-    public void look() throws InterruptedException {
+    public void check() throws InterruptedException {
         List<Found> late = late(find());
         if (late.isEmpty()) {
             return;
@@ -70,7 +70,7 @@ public final class HangingOffsets {
         Map<Transaction, Set<TopicPartition>> asked = new HashMap<>();
         late.forEach(found ->
                 asked.computeIfAbsent(found.transaction(), _ -> new HashSet<>()).add(found.coordinator.partition()));
-        long next = nanos.getAsLong() + NEXT_QUESTION.toNanos();
+        long next = nanos.getAsLong() + NEXT_QUERY.toNanos();
         asked.keySet().forEach(transaction -> due.put(transaction, next));
         Map<Transaction, Fate> fates = coordinators.fates(asked).orElse(Map.of());
         for (Found found : late) {
@@ -91,7 +91,7 @@ public final class HangingOffsets {
 
     private static List<TransactionOffsets> waitingIn(GroupCoordinator coordinator) throws InterruptedException {
         try {
-            return coordinator.waitingOffsets().get();
+            return coordinator.pendingOffsets().get();
         } catch (ExecutionException e) {
             return List.of(); // the replica is closed or overloaded, so this check skips it
         }
@@ -101,8 +101,7 @@ public final class HangingOffsets {
         long now = nanos.getAsLong();
         due.keySet().retainAll(all.stream().map(Found::transaction).collect(Collectors.toSet()));
         return all.stream()
-                .filter(found ->
-                        now - due.computeIfAbsent(found.transaction(), _ -> now + FIRST_QUESTION.toNanos()) >= 0)
+                .filter(found -> now - due.computeIfAbsent(found.transaction(), _ -> now + FIRST_QUERY.toNanos()) >= 0)
                 .toList();
     }
 

@@ -44,7 +44,7 @@ final class LateTransactions {
         }
         due = clock.deadline(INTERVAL);
         long now = clock.millis();
-        List<String> messages = state.groupsWaiting().stream()
+        List<String> messages = state.groupsPending().stream()
                 .flatMap(name -> message(state.group(name), now).stream())
                 .limit(NAMED)
                 .toList();

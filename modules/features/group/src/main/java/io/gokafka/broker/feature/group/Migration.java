@@ -21,7 +21,7 @@ record Migration(Upgrade upgrade, Downgrade downgrade, ClassicCoordinator classi
 
     /** Decides a consumer-protocol join, upgrading the group first if it is classic. */
     <T> Outcome<T> upgrading(Group group, Function<Group, Outcome<T>> join) {
-        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
+        ShareDecisions.rejectIfShare(group, ErrorCode.UNKNOWN_GROUP);
         Optional<ClassicGeneration> generation = group.members().isEmpty() ? classic.current(group) : Optional.empty();
         if (generation.isEmpty()) {
             return downgrading(group, join.apply(group));
@@ -33,11 +33,11 @@ record Migration(Upgrade upgrade, Downgrade downgrade, ClassicCoordinator classi
         if (group.classic().isEmpty()) {
             changes.addFirst(new GroupRecord.Classic(group.name(), Optional.empty()));
         }
-        return new Outcome<>(changes, joined.answer());
+        return new Outcome<>(changes, joined.response());
     }
 
     /** Wraps a decision that may have removed the last consumer-protocol member. */
     <T> Outcome<T> downgrading(Group group, Outcome<T> outcome) {
-        return new Outcome<>(downgrade.after(group, outcome.changes()), outcome.answer());
+        return new Outcome<>(downgrade.after(group, outcome.changes()), outcome.response());
     }
 }

@@ -71,8 +71,8 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     Outcome<Optional<CommitOffsets.Result>> commit(
             Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
-        checkRoomToWait(group, producer.id(), request.offsets().keySet());
-        request.offsets().keySet().forEach(partition -> refuseIfCreatedAgain(group, partition.topic()));
+        checkRoomForPending(group, producer.id(), request.offsets().keySet());
+        request.offsets().keySet().forEach(partition -> rejectIfRecreated(group, partition.topic()));
         Outcome<CommitOffsets.Result> stored = store(
                 group,
                 request,
@@ -81,7 +81,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                         group.name(),
                         partition,
                         new PendingOffset(producer.id(), producer.epoch(), transaction, offset)));
-        return new Outcome<>(stored.changes(), Optional.of(stored.answer()));
+        return new Outcome<>(stored.changes(), Optional.of(stored.response()));
     }
 
     /**
@@ -102,7 +102,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     }
 
     /** The member may already have read the new topic and will read it again, so the transaction's records must not be committed. */
-    private void refuseIfCreatedAgain(Group group, String topic) {
+    private void rejectIfRecreated(Group group, String topic) {
         if (topics.awaitsRestore(group, topic)
                 || (topics.deleted(group, topic).isPresent()
                         && topics.mark(topic).isPresent())) {
@@ -131,7 +131,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             CommitOffsets request,
             long now,
             BiFunction<TopicPartition, StoredOffset, GroupRecord> record) {
-        refuseFormerMember(group, request);
+        rejectFormerMember(group, request);
         checkRoom(group, request.offsets().keySet());
         List<GroupRecord> changes = new ArrayList<>();
         Map<TopicPartition, Failure> failures = new HashMap<>();
@@ -155,7 +155,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
      * Java's consumer commits with its member ID but no epoch once it has left the group. That position may be from before a restore, and would keep
      * the group from replaying. librdkafka sends the same when it uses {@code assign()}, so a group that never had members accepts it.
      */
-    private void refuseFormerMember(Group group, CommitOffsets request) {
+    private void rejectFormerMember(Group group, CommitOffsets request) {
         boolean hadMembers = group.header().epoch() > 0 || group.classic().isPresent();
         if (!hadMembers || request.member().filter(member -> member.epoch() < 0).isEmpty()) {
             return;
@@ -195,7 +195,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                 fetch(group, new FetchOffsets(group.name(), Optional.empty())).offsets();
         Set<TopicPartition> copied = new HashSet<>(offsets.keySet());
         copied.removeIf(partition ->
-                !Objects.requireNonNull(group.offsets().get(partition)).isCopied());
+                !Objects.requireNonNull(group.offsets().get(partition)).isImported());
         return new GroupOffsets(offsets, copied);
     }
 
@@ -206,7 +206,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     Outcome<Boolean> importOffsets(Group group, OffsetImport wanted, OffsetImport.Source source, long now) {
         boolean overrides = source == OffsetImport.Source.RESTORE_OVER_CLIENTS;
         if (overrides || (source == OffsetImport.Source.LINK && onlyAdds(wanted, group))) {
-            ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
+            ShareDecisions.rejectIfShare(group, ErrorCode.UNKNOWN_GROUP);
         } else {
             checks.checkCommit(group, Optional.empty(), wanted.partitions());
         }
@@ -268,7 +268,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     /** Deletes one chunk of a group, and returns whether it was the last. */
     Outcome<Boolean> delete(Group group) {
-        if (group.isVoid()) {
+        if (group.isAbsent()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "group " + group.name() + " does not exist");
         }
         if (group.isShare()) {
@@ -311,32 +311,32 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     }
 
     private void checkRoom(Group group, Set<TopicPartition> partitions) {
-        int most = settings.bounds().offsets();
+        int max = settings.bounds().offsets();
         long more = partitions.stream()
                 .filter(p -> !group.offsets().containsKey(p) && !group.pending().has(p))
                 .count();
         long known = more == 0 ? 0 : group.partitions().size();
-        if (more > 0 && known + more > most) {
-            throw tooMany(group, "would have offsets for " + (known + more) + " partitions", most);
+        if (more > 0 && known + more > max) {
+            throw tooMany(group, "would have offsets for " + (known + more) + " partitions", max);
         }
     }
 
     /** Several producers may have pending offsets for the same partition. */
-    private void checkRoomToWait(Group group, long producerId, Set<TopicPartition> partitions) {
-        int most = settings.bounds().offsets();
+    private void checkRoomForPending(Group group, long producerId, Set<TopicPartition> partitions) {
+        int max = settings.bounds().offsets();
         long more = partitions.stream()
                 .filter(p -> !group.pending().has(producerId, p))
                 .count();
-        if (more > 0 && group.pending().size() + more > most) {
+        if (more > 0 && group.pending().size() + more > max) {
             throw tooMany(
-                    group, "would have " + (group.pending().size() + more) + " pending transactional offsets", most);
+                    group, "would have " + (group.pending().size() + more) + " pending transactional offsets", max);
         }
     }
 
-    private static RequestException tooMany(Group group, String what, int most) {
+    private static RequestException tooMany(Group group, String what, int max) {
         return new RequestException(
                 ErrorCode.INVALID_REQUEST,
-                "group " + group.name() + " " + what + "; the maximum is " + most + " (group-max-offsets)");
+                "group " + group.name() + " " + what + "; the maximum is " + max + " (group-max-offsets)");
     }
 
     /**
@@ -354,7 +354,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                         Stream.ofNullable(group.offsets().get(partition)),
                         group.pending().of(partition).stream().map(PendingOffset::offset))
                 .flatMap(stored -> stored.topic().stream())
-                .filter(noted -> noted.index() > known.index())
+                .filter(recorded -> recorded.index() > known.index())
                 .max(Comparator.comparingLong(TopicMark::index))
                 .orElse(known);
     }

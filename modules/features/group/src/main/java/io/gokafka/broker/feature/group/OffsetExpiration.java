@@ -32,10 +32,10 @@ record OffsetExpiration(
         CoordinatorClock clock,
         RecentSubscriptions recent) {
     /** How long a group without members or offsets is still described as empty. This is Kafka's default cleanup interval. */
-    static final Duration HUSK_KEPT = Duration.ofMinutes(10);
+    static final Duration EMPTY_GROUP_RETENTION = Duration.ofMinutes(10);
 
     /** Offsets rewritten in one decision. Each has up to 12 KiB of metadata, and a batch must stay under 1 MiB. */
-    private static final int NOTED_AT_ONCE = 50;
+    private static final int REWRITES_PER_BATCH = 50;
 
     OffsetExpiration(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
         this(topics, settings, checks, clock, new RecentSubscriptions(settings.offsetsRetention(), clock));
@@ -43,14 +43,14 @@ record OffsetExpiration(
 
     /** Whether {@link #run} has something to do. */
     boolean isDue(Group group, long now) {
-        return isHusk(group)
+        return isEmptyGroup(group)
                 || !obsolete(group).isEmpty()
-                || !unnoted(group, now).isEmpty();
+                || !rewrites(group, now).isEmpty();
     }
 
     /** Takes one step, and returns whether the work is complete. */
     Outcome<Boolean> run(Group group, long now) {
-        if (isHusk(group)) {
+        if (isEmptyGroup(group)) {
             return new Outcome<>(OffsetDecisions.removalOfEmpty(group), true);
         }
         List<TopicPartition> obsolete = obsolete(group);
@@ -58,16 +58,16 @@ record OffsetExpiration(
             Outcome<Boolean> removal = OffsetDecisions.removal(group, obsolete);
             return new Outcome<>(removal.changes(), false);
         }
-        List<GroupRecord> unnoted = unnoted(group, now);
-        return new Outcome<>(unnoted, unnoted.isEmpty());
+        List<GroupRecord> rewrites = rewrites(group, now);
+        return new Outcome<>(rewrites, rewrites.isEmpty());
     }
 
     /** Whether the group has neither members nor offsets left. It stays visible for a while. */
-    private boolean isHusk(Group group) {
+    private boolean isEmptyGroup(Group group) {
         return !checks.hasMembers(group)
                 && group.partitions().isEmpty()
                 && (group.classic().isPresent() || !group.header().equals(GroupHeader.NONE))
-                && clock.isUnusedFor(HUSK_KEPT, emptySince(group));
+                && clock.isUnusedFor(EMPTY_GROUP_RETENTION, emptySince(group));
     }
 
     /**
@@ -115,38 +115,39 @@ record OffsetExpiration(
 
     /** A mirror topic's group is in use on the source, however long the source is unreachable. */
     private boolean followsSource(TopicPartition partition, StoredOffset stored) {
-        return stored.isCopied() || topics.isCopy(partition.topic());
+        return stored.isImported() || topics.isReadOnlyCopy(partition.topic());
     }
 
     /**
      * Records the topic of offsets that were stored without one, assuming the topic that has the name now. An imported offset becomes the
      * group's own when its topic is promoted, which starts its retention period.
      */
-    private List<GroupRecord> unnoted(Group group, long now) {
+    private List<GroupRecord> rewrites(Group group, long now) {
         return group.offsets().entrySet().stream()
                 .filter(e -> e.getValue().topic().isEmpty() || isPromoted(e.getKey(), e.getValue()))
                 .filter(e -> !group.pending().has(e.getKey()))
                 .flatMap(e -> topics
                         .mark(e.getKey().topic())
                         .map(topic -> noted(e.getValue(), topic, now))
-                        .<GroupRecord>map(noted -> new GroupRecord.Offset(group.name(), e.getKey(), Optional.of(noted)))
+                        .<GroupRecord>map(
+                                recorded -> new GroupRecord.Offset(group.name(), e.getKey(), Optional.of(recorded)))
                         .stream())
-                .limit(NOTED_AT_ONCE)
+                .limit(REWRITES_PER_BATCH)
                 .toList();
     }
 
     /** A broker with stale metadata may still know a deleted topic of the same name that was not a mirror. */
     private boolean isPromoted(TopicPartition partition, StoredOffset stored) {
-        return stored.isCopied()
+        return stored.isImported()
                 && topics.mark(partition.topic())
                         .map(TopicMark::id)
                         .equals(stored.topic().map(TopicMark::id))
-                && !topics.isCopy(partition.topic());
+                && !topics.isReadOnlyCopy(partition.topic());
     }
 
     private static StoredOffset noted(StoredOffset stored, TopicMark topic, long now) {
         CommittedOffset offset = stored.offset();
-        return stored.isCopied()
+        return stored.isImported()
                 ? new StoredOffset(
                         new CommittedOffset(offset.offset(), offset.metadata(), now),
                         stored.topic(),

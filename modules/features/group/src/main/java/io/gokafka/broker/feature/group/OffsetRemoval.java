@@ -26,10 +26,10 @@ import java.util.function.Predicate;
 record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
     /** Throws {@link RequestException} with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY}. */
     Outcome<DeleteOffsets.Result> delete(Group group, DeleteOffsets request) {
-        if (group.isVoid()) {
+        if (group.isAbsent()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "group " + group.name() + " does not exist");
         }
-        ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
+        ShareDecisions.rejectIfShare(group, ErrorCode.UNKNOWN_GROUP);
         Predicate<String> isRead = topicsRead(group);
         Map<TopicPartition, Failure> failures = new HashMap<>();
         List<GroupRecord> changes = new ArrayList<>();
@@ -55,7 +55,7 @@ record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
             return topicsRead(group.name(), generation.get());
         }
         Set<String> read = new TreeSet<>();
-        group.members().values().forEach(member -> read.addAll(topics.wanted(member.wants())));
+        group.members().values().forEach(member -> read.addAll(topics.wanted(member.subscription())));
         return read::contains;
     }
 

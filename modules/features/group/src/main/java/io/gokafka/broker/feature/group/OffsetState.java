@@ -79,15 +79,15 @@ final class OffsetState implements PortableState<GroupOffsets> {
     public byte[] export(String group, RequestContext reader) throws InterruptedException {
         Caller who = cluster.caller(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
         boolean isForBroker = cluster.kernel().leader().isBroker(reader);
-        CoordinatedOffsets told = isForBroker ? coordinated(group) : stored(group);
-        GroupOffsets all = told.offsets();
+        CoordinatedOffsets reported = isForBroker ? coordinated(group) : stored(group);
+        GroupOffsets all = reported.offsets();
         Map<TopicPartition, CommittedOffset> visible = new TreeMap<>(all.offsets());
         visible.keySet().removeIf(partition -> !who.sees(partition.topic()));
         Set<TopicPartition> copied = new TreeSet<>(all.copied());
         copied.retainAll(visible.keySet());
         ByteWriter out = encode(visible, copied);
         if (isForBroker) {
-            told.writeTopicIds(out, visible.keySet());
+            reported.writeTopicIds(out, visible.keySet());
         }
         return out.toBytes();
     }

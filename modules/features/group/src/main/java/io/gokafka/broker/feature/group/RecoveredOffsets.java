@@ -37,7 +37,7 @@ final class RecoveredOffsets {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /** Each offset has up to 12 KiB of metadata, and a batch must stay under 1 MiB. */
-    private static final int MAX_AT_ONCE = 50;
+    private static final int MAX_PER_BATCH = 50;
 
     /** The recoveries that a partition's leader reported while the metadata had this term. */
     private record Known(long term, List<DescribeLeaders.Recovery> recoveries) {}
@@ -103,7 +103,7 @@ final class RecoveredOffsets {
                         .map(recoveries -> rewind(stored.offset(), recoveries))
                         .filter(offset -> !offset.equals(stored.offset())
                                 && !group.pending().has(name)
-                                && changes.size() < MAX_AT_ONCE)
+                                && changes.size() < MAX_PER_BATCH)
                         .ifPresent(offset -> changes.add(new GroupRecord.Offset(
                                 group.name(), name, Optional.of(new StoredOffset(offset, stored.topic()))))));
         return changes;
@@ -128,9 +128,9 @@ final class RecoveredOffsets {
             return;
         }
         try {
-            var answers = leaders.ask(unknown, self, false);
+            var responses = leaders.ask(unknown, self, false);
             known.keySet().retainAll(metadata.get().leaders().keySet());
-            answers.forEach((key, leader) -> known.put(key, new Known(termOf(key, image), leader.recoveries())));
+            responses.forEach((key, leader) -> known.put(key, new Known(termOf(key, image), leader.recoveries())));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -138,7 +138,7 @@ final class RecoveredOffsets {
 
     private Optional<List<DescribeLeaders.Recovery>> current(PartitionKey key, ClusterImage image) {
         return Optional.ofNullable(known.get(key))
-                .filter(told -> !ReplicaGroup.wasLedAloneBetween(told.term(), termOf(key, image)))
+                .filter(reported -> !ReplicaGroup.wasLedAloneBetween(reported.term(), termOf(key, image)))
                 .map(Known::recoveries);
     }
 

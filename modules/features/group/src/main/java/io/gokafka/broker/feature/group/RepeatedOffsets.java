@@ -32,7 +32,7 @@ final class RepeatedOffsets {
     private static final Duration MIN_GAP = Duration.ofMinutes(10);
 
     /** This many records fit in one batch, even with the longest names and metadata. */
-    private static final int AT_ONCE = 20;
+    private static final int MAX_PER_BATCH = 20;
 
     private record Written(long fromOffset, long nextAllowed) {}
 
@@ -47,7 +47,7 @@ final class RepeatedOffsets {
 
     /** Adds the offsets that take effect with the end of a transaction. Readers do not see an offset while its transaction is open. */
     static Outcome<Boolean> withEnd(Group group, long producerId, Outcome<Boolean> end) {
-        if (!end.answer() || group.hasLongName()) {
+        if (!end.response() || group.hasLongName()) {
             return end; // the limit on long names must not reject the end of a transaction
         }
         Group after = new Group(group.name());
@@ -94,7 +94,7 @@ final class RepeatedOffsets {
                                 state -> List.copyOf(state.group(name).offsets().keySet()))
                         .get();
                 for (List<TopicPartition> some : partitions.stream()
-                        .gather(Gatherers.windowFixed(AT_ONCE))
+                        .gather(Gatherers.windowFixed(MAX_PER_BATCH))
                         .toList()) {
                     writer.decide(name, group -> new Outcome<>(records(group, some), true))
                             .get();

@@ -55,8 +55,8 @@ final class ResetDetector {
         return 1_000_003 * names + partition.partition();
     }
 
-    private static void trim(SequencedMap<?, ?> entries, int most) {
-        if (entries.size() > most) {
+    private static void trim(SequencedMap<?, ?> entries, int max) {
+        if (entries.size() > max) {
             entries.pollFirstEntry();
         }
     }

@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 final class Sessions {
     private final Map<Key, Session> sessions = new ConcurrentHashMap<>();
     private final CoordinatorClock clock;
-    private final Function<String, Duration> usualTimeout;
+    private final Function<String, Duration> defaultTimeout;
 
     /** Creates the sessions of one partition. The timeout applies to members that do not specify their own. */
-    Sessions(CoordinatorClock clock, Function<String, Duration> usualTimeout) {
+    Sessions(CoordinatorClock clock, Function<String, Duration> defaultTimeout) {
         this.clock = clock;
-        this.usualTimeout = usualTimeout;
+        this.defaultTimeout = defaultTimeout;
     }
 
     /** Extends the session when a request arrives, so that a slow decision does not time the member out. */
-    void heard(String group, String member) {
+    void onRequest(String group, String member) {
         sessions.computeIfPresent(new Key(group, member), (k, session) -> renewed(session));
     }
 
@@ -53,7 +53,7 @@ final class Sessions {
     /** Records that the member is in the group, and the partitions that it owns if it reported them. */
     void confirmed(String group, String member, Optional<SortedSet<TopicPartition>> owned) {
         sessions.compute(new Key(group, member), (k, session) -> {
-            Session fresh = fresh(usualTimeout.apply(group)); // which may have changed
+            Session fresh = fresh(defaultTimeout.apply(group)); // which may have changed
             return session == null
                     ? fresh.owning(owned)
                     : fresh.owning(owned.isPresent() ? owned : session.owned).revoking(session.revokeBy);
@@ -87,7 +87,7 @@ final class Sessions {
     }
 
     private Duration timeoutOf(String group, Member member) {
-        return member.classic().map(ClassicTraits::sessionTimeout).orElseGet(() -> usualTimeout.apply(group));
+        return member.classic().map(ClassicTraits::sessionTimeout).orElseGet(() -> defaultTimeout.apply(group));
     }
 
     private Session fresh(Duration timeout) {

@@ -57,7 +57,7 @@ final class ShareMembership {
 
     private record MemberKey(String group, String member) {}
 
-    private record Pending(ShareGroupHeartbeat request, CompletableFuture<ShareGroupHeartbeat.Result> answer) {}
+    private record Pending(ShareGroupHeartbeat request, CompletableFuture<ShareGroupHeartbeat.Result> response) {}
 
     ShareMembership(
             GroupWriter writer,
@@ -83,23 +83,23 @@ final class ShareMembership {
         // A slow decision must not time the member out.
         deadlines.computeIfPresent(key, (_, _) -> clock.deadline(config.sessionTimeout()));
         Pending earlier = pending.get(key);
-        if (earlier != null && earlier.request.equals(request) && !earlier.answer.isDone()) {
-            return earlier.answer.copy();
+        if (earlier != null && earlier.request.equals(request) && !earlier.response.isDone()) {
+            return earlier.response.copy();
         }
         Pending next = new Pending(request, decide(request, caller, config, beforeCreation));
         pending.put(key, next);
-        var _ = next.answer.whenComplete((_, _) -> pending.remove(key, next));
-        return next.answer.copy();
+        var _ = next.response.whenComplete((_, _) -> pending.remove(key, next));
+        return next.response.copy();
     }
 
     private CompletableFuture<ShareGroupHeartbeat.Result> decide(
             ShareGroupHeartbeat request, RequestContext caller, ShareGroupConfig config, Runnable beforeCreation) {
-        return writer.askedBy(caller)
+        return writer.forClient(caller)
                 .decideOnState(
                         request.group(),
                         state -> {
                             Group group = state.group(request.group());
-                            refuseConsumerGroup(group);
+                            rejectConsumerGroup(group);
                             if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
                                 admit(state, group, request.memberId(), beforeCreation);
                             }
@@ -152,7 +152,7 @@ final class ShareMembership {
     /** Creates the group if it is missing, subject to the same limits as a join. */
     CompletableFuture<Void> create(String name, RequestContext caller, Runnable beforeCreation) {
         RequestLimits.checkGroup(name);
-        return writer.askedBy(caller)
+        return writer.forClient(caller)
                 .decide(name, group -> {
                     if (group.isShare()) {
                         return Outcome.unchanged(true);
@@ -229,7 +229,7 @@ final class ShareMembership {
     }
 
     private Outcome<Boolean> creation(Group group) {
-        refuseConsumerGroup(group);
+        rejectConsumerGroup(group);
         writer.classic().release(group.name());
         return new Outcome<>(List.of(new GroupRecord.ShareEpoch(group.name(), Optional.of(0))), true);
     }
@@ -247,15 +247,15 @@ final class ShareMembership {
     }
 
     private void requireShareGroup(Group group) {
-        refuseConsumerGroup(group);
+        rejectConsumerGroup(group);
         if (!group.isShare()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "share group " + group.name() + " does not exist");
         }
     }
 
-    private void refuseConsumerGroup(Group group) {
+    private void rejectConsumerGroup(Group group) {
         if (!group.isShare()
-                && (!group.isVoid() || writer.classic().current(group).isPresent())) {
+                && (!group.isAbsent() || writer.classic().current(group).isPresent())) {
             throw new RequestException(
                     ErrorCode.UNKNOWN_GROUP,
                     "group " + group.name() + " is a consumer group, not a share group; use another name or"

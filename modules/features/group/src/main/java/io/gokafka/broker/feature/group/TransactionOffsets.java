@@ -28,7 +28,7 @@ public record TransactionOffsets(Transaction transaction, List<Offset> offsets) 
     /** All pending offsets in a state. Call on the state's thread. */
     static List<TransactionOffsets> in(GroupsState state) {
         Map<Transaction, List<Offset>> all = new LinkedHashMap<>();
-        for (String name : state.groupsWaiting()) {
+        for (String name : state.groupsPending()) {
             var pending = state.group(name).pending();
             for (TopicPartition partition : pending.partitions()) {
                 for (PendingOffset each : pending.of(partition)) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 final class TransactionalCommits {
     /** The maximum number of verifications per commit. One is repeated if a transaction of the producer has ended in the meantime. */
-    private static final int QUESTIONS = 3;
+    private static final int MAX_VERIFICATIONS = 3;
 
     private final GroupWriter writer;
     private final StateOperations<GroupsState> operations;
@@ -51,29 +51,29 @@ final class TransactionalCommits {
      */
     CompletableFuture<CommitOffsets.Result> commit(
             CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller) {
-        return commit(request, in, caller, QUESTIONS);
+        return commit(request, in, caller, MAX_VERIFICATIONS);
     }
 
     private CompletableFuture<CommitOffsets.Result> commit(
-            CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller, int questions) {
+            CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller, int attempts) {
         if (!operations.isLeaderReady()) {
             return CompletableFuture.failedFuture(notLeader());
         }
-        if (questions == 0) {
+        if (attempts == 0) {
             return CompletableFuture.failedFuture(new RequestException(
                     ErrorCode.CONCURRENT_TRANSACTIONS,
                     "transactions of " + in.transaction().transactionalId() + " are still completing; try again"));
         }
         Commit commit = inFlight.begin(in.producer().id(), request.group());
-        return ask(in).thenCompose(transaction -> writer.askedBy(caller)
+        return ask(in).thenCompose(transaction -> writer.forClient(caller)
                         .decide(
                                 request.group(),
-                                group -> commit.isVoid(transaction)
+                                group -> commit.isInvalidated(transaction)
                                         ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
                                         : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
                 .whenComplete((_, _) -> inFlight.close(commit))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> commit(request, in, caller, questions - 1)));
+                        .orElseGet(() -> commit(request, in, caller, attempts - 1)));
     }
 
     /** The client must not mistake a move of the transaction coordinator for a move of the group coordinator. */
@@ -82,10 +82,11 @@ final class TransactionalCommits {
                 .thenCompose(
                         producer -> transactions.check().check(in.transaction(), producer, transactions.partition()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        CoordinatorErrors.cause(failure) instanceof RequestException refused
-                                        && isElsewhere(refused.code())
+                        CoordinatorErrors.cause(failure) instanceof RequestException rejected
+                                        && isElsewhere(rejected.code())
                                 ? new RequestException(
-                                        ErrorCode.UNAVAILABLE, refused.failure().message())
+                                        ErrorCode.UNAVAILABLE,
+                                        rejected.failure().message())
                                 : failure));
     }
 
@@ -136,7 +137,7 @@ final class TransactionalCommits {
         Set<String> waiting = waitingFor(marker, state);
         if (marker.number() == 0
                 && waiting.isEmpty()
-                && !state.groupsWaitingFor(marker.producerId()).isEmpty()) {
+                && !state.groupsPendingFor(marker.producerId()).isEmpty()) {
             throw new RequestException(
                     ErrorCode.PRODUCER_FENCED,
                     "producer " + marker.producerId() + " is fenced: its current epoch is higher than "
@@ -146,14 +147,14 @@ final class TransactionalCommits {
     }
 
     private static Set<String> waitingFor(TransactionMarker marker, GroupsState state) {
-        return state.groupsWaitingFor(marker.producerId()).stream()
-                .filter(name -> OffsetDecisions.end(state.group(name), marker).answer())
+        return state.groupsPendingFor(marker.producerId()).stream()
+                .filter(name -> OffsetDecisions.end(state.group(name), marker).response())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Outcome<Boolean> end(Group group, TransactionMarker marker) {
         Outcome<Boolean> outcome = OffsetDecisions.end(group, marker);
-        if (outcome.answer()) {
+        if (outcome.response()) {
             LateTransactions.reportDropped(group, marker);
         }
         return RepeatedOffsets.withEnd(group, marker.producerId(), outcome);
@@ -161,7 +162,7 @@ final class TransactionalCommits {
 
     /** Call after a leadership change. */
     void onLeadership() {
-        inFlight.voidAll();
+        inFlight.invalidateAll();
     }
 
     private static RequestException notLeader() {

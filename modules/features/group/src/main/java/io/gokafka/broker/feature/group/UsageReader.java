@@ -53,7 +53,7 @@ record UsageReader(StateOperations<GroupsState> operations, Descriptions descrip
                 Candidate::bytes,
                 Comparator.comparingLong(Candidate::lastUse).reversed().thenComparing(Candidate::name));
         return onEach(readers, (reader, state) -> reader.offer(state, best))
-                .thenCompose(haveAnswered -> copy(best.selection(), !haveAnswered));
+                .thenCompose(haveResponded -> copy(best.selection(), !haveResponded));
     }
 
     private static CompletableFuture<Shortlist.Selection<DescribeUsage.Group>> copy(

@@ -145,7 +145,7 @@ final class GroupOffsetsTest {
                             name, Optional.empty(), Map.of(new TopicPartition("t", i), CommittedOffset.of(1)))));
         }
         result(world.coordinator().delete(new DeleteGroup(name)));
-        assertTrue(world.operations.state().group(name).isVoid());
+        assertTrue(world.operations.state().group(name).isAbsent());
         assertEquals(0, world.operations.state().excess());
     }
 
@@ -217,7 +217,7 @@ final class GroupOffsetsTest {
     private void isEmptyForAWhileAndThenGone() {
         world.pass(Duration.ofMinutes(2));
         assertEquals(GroupState.EMPTY, world.describe().state());
-        world.jump(OffsetExpiration.HUSK_KEPT);
+        world.jump(OffsetExpiration.EMPTY_GROUP_RETENTION);
         world.pass(Duration.ofMinutes(1));
         assertTrue(world.operations.replica().groups().isEmpty());
     }

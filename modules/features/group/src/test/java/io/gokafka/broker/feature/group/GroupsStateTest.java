@@ -48,15 +48,15 @@ final class GroupsStateTest {
         GroupsState restored = new GroupsState();
         restored.restore(replayed.image());
         assertArrayEquals(replayed.image(), restored.image());
-        assertEquals(Set.of(GroupWorld.GROUP), restored.groupsWaitingFor(9));
-        assertEquals(Set.of(), restored.groupsWaitingFor(5));
+        assertEquals(Set.of(GroupWorld.GROUP), restored.groupsPendingFor(9));
+        assertEquals(Set.of(), restored.groupsPendingFor(5));
         for (GroupsState state : List.of(replayed, restored)) {
             replay(state, new GroupRecord.End(GroupWorld.GROUP, 9, (short) 0, 1, true));
             assertEquals(
                     Optional.of(9L),
                     Optional.ofNullable(state.group(GroupWorld.GROUP).offsets().get(partition))
                             .map(stored -> stored.offset().offset()));
-            assertEquals(Set.of(), state.groupsWaiting());
+            assertEquals(Set.of(), state.groupsPending());
         }
     }
 

@@ -76,6 +76,6 @@ final class LargeGroupTest {
         world.metadata.delete("t");
         world.pass(Duration.ofSeconds(6));
         assertEquals(Set.of(), world.operations.state().group(GROUP).target("a"));
-        assertTrue(world.operations.state().group("others").isVoid());
+        assertTrue(world.operations.state().group("others").isAbsent());
     }
 }

@@ -80,7 +80,7 @@ final class MapTopics implements TopicView, GroupOverrides {
     }
 
     @Override
-    public boolean isCopy(String topic) {
+    public boolean isReadOnlyCopy(String topic) {
         return copies.contains(topic);
     }
 

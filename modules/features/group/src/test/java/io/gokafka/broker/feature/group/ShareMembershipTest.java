@@ -151,7 +151,7 @@ final class ShareMembershipTest {
     void aShareGroupRefusesConsumersEvenWhenItIsEmpty() {
         join("a");
         result(send("a", ShareGroupHeartbeat.LEAVE));
-        world.pass(OffsetExpiration.HUSK_KEPT.plusMinutes(2));
+        world.pass(OffsetExpiration.EMPTY_GROUP_RETENTION.plusMinutes(2));
         failure(ErrorCode.UNKNOWN_GROUP, world.send("c", GroupHeartbeat.JOIN, GroupHeartbeat.Extras.NONE, "jobs"));
         failure(ErrorCode.UNKNOWN_GROUP, world.commit(Optional.empty(), FIRST, 3));
         failure(ErrorCode.UNKNOWN_GROUP, world.coordinator().deleteOffsets(new DeleteOffsets(GROUP, Set.of(FIRST))));

@@ -128,7 +128,7 @@ final class TransactionalCommitsTest {
         end(A, 1, true);
         assertEquals(Map.of(ZERO, 7L), offsets("one"));
         assertEquals(Map.of(ONE, 8L), offsets("two"));
-        assertEquals(Set.of("two"), world.operations.state().groupsWaiting());
+        assertEquals(Set.of("two"), world.operations.state().groupsPending());
     }
 
     @Test
@@ -160,7 +160,7 @@ final class TransactionalCommitsTest {
 
         assertEquals(Map.of(ONE, 5L), offsets());
         assertEquals(Map.of(), offsets("other"));
-        assertEquals(Set.of(), world.operations.state().groupsWaiting());
+        assertEquals(Set.of(), world.operations.state().groupsPending());
     }
 
     @Test

@@ -82,7 +82,7 @@ final class TransactionalSimulationTest {
             mark(producer);
         }
         assertOffsets();
-        assertEquals(Set.of(), world.operations.replica().groupsWaiting());
+        assertEquals(Set.of(), world.operations.replica().groupsPending());
         assertTrue(ended > 10, ended + " transactions");
     }
 

@@ -208,9 +208,9 @@ final class KnownTransactionsTest {
     }
 
     private void lookTwice() throws InterruptedException {
-        hanging.look();
+        hanging.check();
         nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-        hanging.look();
+        hanging.check();
     }
 
     private Optional<Long> stableOffset() {

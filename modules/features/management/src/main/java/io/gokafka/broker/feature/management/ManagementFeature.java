@@ -193,8 +193,8 @@ public final class ManagementFeature implements BrokerFeature {
                     new SchemaCache(context.find(SchemaFormats.class).orElseThrow());
             Backend backend = backend(kernel, collector, clock, concerns, schemas);
             router.addBlocking(
-                    CheckConsoleSession.KIND, (request, _) -> backend.visits().answer(request));
-            context.addRoutes(new Site(settings, backend, metrics)::answer);
+                    CheckConsoleSession.KIND, (request, _) -> backend.sessions().respond(request));
+            context.addRoutes(new Site(settings, backend, metrics)::respond);
         }
 
         private Backend backend(

@@ -21,11 +21,11 @@ record FullPrefixGate(MetadataAccess metadata, LocalSizes sizes) implements Appe
                 ? prefixes.covering(topic).stream()
                         .filter(Prefix::isFull)
                         .findFirst()
-                        .map(this::refusing)
+                        .map(this::rejecting)
                 : Optional.empty();
     }
 
-    private AppendCheck refusing(Prefix full) {
+    private AppendCheck rejecting(Prefix full) {
         return (partition, config, batch, _) -> {
             if (!config.cleanup().compacts() || !Decompression.withRecords(batch, FullPrefixGate::areTombstones)) {
                 throw new RequestException(
@@ -36,7 +36,7 @@ record FullPrefixGate(MetadataAccess metadata, LocalSizes sizes) implements Appe
 
     /** Explains why something accepts no records, with the remedies. */
     String why(String subject, Prefix full) {
-        return full.refusal(
+        return full.rejection(
                 String.format(
                         Locale.ROOT,
                         "%s is not accepting new records: the prefix holds %,d bytes",

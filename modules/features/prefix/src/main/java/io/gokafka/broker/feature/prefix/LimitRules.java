@@ -34,9 +34,9 @@ final class LimitRules {
         LimitRules rules = new LimitRules(image, plan);
         for (TopicPlan.Topic topic : plan.topics()) {
             for (Prefix prefix : prefixes.covering(topic.name())) {
-                Optional<String> refusal = rules.judge(prefix, topic);
-                if (refusal.isPresent()) {
-                    return Optional.of(new CheckPrefixLimits.Violation(topic.name(), refusal.get()));
+                Optional<String> rejection = rules.judge(prefix, topic);
+                if (rejection.isPresent()) {
+                    return Optional.of(new CheckPrefixLimits.Violation(topic.name(), rejection.get()));
                 }
             }
         }
@@ -58,18 +58,18 @@ final class LimitRules {
         if (added == 0) {
             return Optional.empty();
         }
-        long total = partitions.computeIfAbsent(prefix.name(), this::presentPartitions) + added;
+        long total = partitions.computeIfAbsent(prefix.name(), this::currentPartitions) + added;
         partitions.put(prefix.name(), total);
         return added < 0 || total <= prefix.limit(PrefixLimit.MAX_PARTITIONS)
                 ? Optional.empty()
-                : Optional.of(prefix.refusal(
-                        "topic '" + topic.name() + "' would take its prefix from " + presentPartitions(prefix.name())
+                : Optional.of(prefix.rejection(
+                        "topic '" + topic.name() + "' would take its prefix from " + currentPartitions(prefix.name())
                                 + " to " + total + " partitions",
                         PrefixLimit.MAX_PARTITIONS,
                         "Request fewer partitions or delete topics"));
     }
 
-    private long presentPartitions(String prefix) {
+    private long currentPartitions(String prefix) {
         return image.topics().values().stream()
                 .filter(topic -> topic.name().startsWith(prefix) && !topic.isInternal())
                 .mapToLong(ClusterImage.Topic::partitionCount)
@@ -81,7 +81,7 @@ final class LimitRules {
         for (int partition = 0; partition < topic.factors().size(); partition++) {
             int factor = topic.factors().get(partition);
             if (factor < least && (partition >= before.size() || factor < before.get(partition))) {
-                return Optional.of(prefix.refusal(
+                return Optional.of(prefix.rejection(
                         "partition " + topic.name() + "-" + partition + " would have replication factor " + factor,
                         PrefixLimit.MIN_REPLICATION_FACTOR,
                         "Use a higher replication factor"));
@@ -99,7 +99,7 @@ final class LimitRules {
                         .isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(prefix.refusal(
+        return Optional.of(prefix.rejection(
                 "topic '" + topic.name() + "' would retain records " + Retentions.text(millis),
                 PrefixLimit.MAX_RETENTION,
                 retentionRemedy(prefix, topic)));

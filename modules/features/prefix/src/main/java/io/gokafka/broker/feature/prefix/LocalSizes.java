@@ -23,7 +23,7 @@ final class LocalSizes {
 
     private final Kernel kernel;
     private final LongSupplier nanos;
-    private volatile Totals told = new Totals(Map.of(), 0);
+    private volatile Totals totals = new Totals(Map.of(), 0);
 
     LocalSizes(Kernel kernel, LongSupplier nanos) {
         this.kernel = kernel;
@@ -31,19 +31,19 @@ final class LocalSizes {
     }
 
     void remember(Map<String, PrefixSize> sizes) {
-        told = new Totals(sizes, nanos.getAsLong());
+        totals = new Totals(sizes, nanos.getAsLong());
     }
 
     /** The last known size in bytes. The metadata may show a full prefix before the next totals arrive. */
     long bytes(Prefix prefix) {
-        PrefixSize size = told.sizes().get(prefix.name());
+        PrefixSize size = totals.sizes().get(prefix.name());
         long bytes = size == null ? 0 : size.bytes();
         return bytes < prefix.limit(PrefixLimit.MAX_BYTES) ? Math.max(bytes, prefix.bytesWhenFull()) : bytes;
     }
 
     /** How many of a prefix's partitions have no recent size. */
     int unmeasured(Prefix prefix, int partitions) {
-        Totals last = told;
+        Totals last = totals;
         PrefixSize size = last.sizes().get(prefix.name());
         return size == null || nanos.getAsLong() - last.atNanos() > FRESH.toNanos()
                 ? partitions

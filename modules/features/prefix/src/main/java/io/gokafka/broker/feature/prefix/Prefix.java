@@ -53,7 +53,7 @@ record Prefix(String name, Map<PrefixLimit, Long> limits, long bytesWhenFull) im
     }
 
     /** An error message with the request, the limit, what the client can do, and who can change the limit. */
-    String refusal(String cause, PrefixLimit kind, String remedy) {
+    String rejection(String cause, PrefixLimit kind, String remedy) {
         return cause + ", but " + describe(kind) + ". " + remedy + ". An administrator can change the limit: "
                 + CheckPrefixLimits.Violation.REMEDY + " '" + pattern() + "' --" + kind.key() + " VALUE";
     }

@@ -93,8 +93,8 @@ record PrefixHandlers(Kernel kernel, PrefixReport report) {
         return TopicPlan.Topic.of(present.get()).grownTo(wanted.partitions()).with(configs);
     }
 
-    private static RequestException tooLarge(String most) {
+    private static RequestException tooLarge(String max) {
         return new RequestException(
-                ErrorCode.INVALID_REQUEST, "a single check can cover at most " + most + "; split the request");
+                ErrorCode.INVALID_REQUEST, "a single check can cover at most " + max + "; split the request");
     }
 }

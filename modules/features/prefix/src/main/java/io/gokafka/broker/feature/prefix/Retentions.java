@@ -15,9 +15,9 @@ import java.util.TreeMap;
 /**
  * Computes how long topics retain their records under given defaults. Pure.
  *
- * @param usual the retention in this broker's configuration file
+ * @param configured the retention in this broker's configuration file
  */
-record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
+record Retentions(BrokerConfigs defaults, TopicConfig.Retention configured) {
     static final String SETTING = "retention.ms";
     private static final Set<String> SETTINGS = Set.of(
             SETTING,
@@ -45,7 +45,7 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
     private TopicConfig config(Optional<BrokerId> broker, Map<String, String> configs) {
         Map<String, String> values = new HashMap<>(defaults.under(configs, broker));
         values.keySet().retainAll(SETTINGS);
-        return TopicConfig.defaults(LogConfig.DEFAULT, 1, usual).with(values);
+        return TopicConfig.defaults(LogConfig.DEFAULT, 1, configured).with(values);
     }
 
     private long on(Optional<BrokerId> broker, Map<String, String> configs) {

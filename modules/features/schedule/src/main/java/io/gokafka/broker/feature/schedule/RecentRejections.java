@@ -19,20 +19,20 @@ final class RecentRejections {
     private final SequencedMap<TopicPartition, Rejection> last = new LinkedHashMap<>();
     private Deadline nextLog = Deadline.in(Duration.ZERO);
 
-    synchronized void note(TopicPartition partition, RequestException refusal) {
-        last.putLast(partition, new Rejection(refusal.failure().message(), Deadline.in(SHOWN_FOR)));
+    synchronized void note(TopicPartition partition, RequestException rejection) {
+        last.putLast(partition, new Rejection(rejection.failure().message(), Deadline.in(SHOWN_FOR)));
         if (last.size() > MAX_PARTITIONS) {
             last.pollFirstEntry();
         }
         if (nextLog.passed()) {
             nextLog = Deadline.in(LOG_INTERVAL);
-            LOG.log(System.Logger.Level.WARNING, "{0}", refusal.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "{0}", rejection.getMessage());
         }
     }
 
     /** The message of a partition's last rejection; empty if there was none recently. */
     synchronized String of(TopicPartition partition) {
-        Rejection refusal = last.get(partition);
-        return refusal == null || refusal.shownUntil().passed() ? "" : refusal.message();
+        Rejection rejection = last.get(partition);
+        return rejection == null || rejection.shownUntil().passed() ? "" : rejection.message();
     }
 }

@@ -26,10 +26,10 @@ final class ScheduleCheck implements AppendCheck {
     private final DeliveryServices services;
     private final Schedulers schedulers;
     private final StateLimit limit;
-    private final RecentRejections refusals;
+    private final RecentRejections rejections;
 
-    ScheduleCheck(DeliveryServices services, Schedulers schedulers, StateLimit limit, RecentRejections refusals) {
-        this.refusals = refusals;
+    ScheduleCheck(DeliveryServices services, Schedulers schedulers, StateLimit limit, RecentRejections rejections) {
+        this.rejections = rejections;
         this.services = services;
         this.schedulers = schedulers;
         this.limit = limit;
@@ -61,8 +61,8 @@ final class ScheduleCheck implements AppendCheck {
                         });
             }
         } catch (RequestException e) {
-            if (Target.REFUSALS.contains(e.code())) {
-                refusals.note(partition, e);
+            if (Target.REJECTIONS.contains(e.code())) {
+                rejections.note(partition, e);
             }
             throw e;
         } catch (InterruptedException _) {

@@ -84,7 +84,7 @@ public final class ScheduleFeature implements BrokerFeature {
             context.requests()
                     .addCase(ExportState.class, request -> request.kind().equals(ExportState.STANDBY), (BlockingHandler<
                                     ExportState, ExportState.Result>)
-                            standbys::answer);
+                            standbys::respond);
         }
 
         DeliveryServices services = services(context, settings, standbys);
@@ -94,14 +94,14 @@ public final class ScheduleFeature implements BrokerFeature {
 
         StateLimit limit = new StateLimit(LIMIT, services.budget()::usedRatio, services.budget()::describeLargestTeam);
         context.kernel().metadata().fairShares().countHeap(services.budget()::heapBytes);
-        RecentRejections refusals = new RecentRejections();
+        RecentRejections rejections = new RecentRejections();
         context.addLimit(limit);
         context.addAppendCheck(
-                List.of(ScheduledRecords.TARGET), new ScheduleCheck(services, schedulers, limit, refusals));
+                List.of(ScheduledRecords.TARGET), new ScheduleCheck(services, schedulers, limit, rejections));
         new ScheduleRights(context.kernel().metadata()::image)
                 .addTo(context.kernel().security().featureRules());
 
-        ScheduleHandlers handlers = new ScheduleHandlers(services, schedulers, refusals);
+        ScheduleHandlers handlers = new ScheduleHandlers(services, schedulers, rejections);
         context.requests().addBlocking(ListSchedules.class, (request, _) -> handlers.list(request));
         context.requests().addBlocking(CancelSchedule.class, (request, _) -> handlers.cancel(request));
 

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Handles {@link ListSchedules} and {@link CancelSchedule}. Thread-safe; blocks. */
-record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, RecentRejections refusals) {
+record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, RecentRejections rejections) {
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(10);
 
     ListSchedules.Result list(ListSchedules request) throws InterruptedException {
@@ -55,7 +55,7 @@ record ScheduleHandlers(DeliveryServices services, Schedulers schedulers, Recent
                 status.problem(),
                 describe(scheduler.log(), page.records()),
                 page.hasMore(),
-                refusals.of(status.partition()));
+                rejections.of(status.partition()));
     }
 
     private List<ListSchedules.Schedule> describe(ScheduleLog log, List<PendingRecord> records) {

@@ -33,7 +33,7 @@ final class KnownSchemas implements SchemaDirectory {
     private final LocalPartitions hosted;
     private final RegistryLeader leader;
     private final LongSupplier nanoTime;
-    private final BoundedCache<SchemaKey, Cached> told = new BoundedCache<>(CACHED_CHARACTERS);
+    private final BoundedCache<SchemaKey, Cached> cache = new BoundedCache<>(CACHED_CHARACTERS);
     private volatile long deletedAtNanos;
 
     KnownSchemas(LocalPartitions hosted, RegistryLeader leader, LongSupplier nanoTime) {
@@ -46,7 +46,7 @@ final class KnownSchemas implements SchemaDirectory {
     @Override
     public Optional<DescribeSchema.Result> known(SchemaKey key) {
         return replicated(key)
-                .or(() -> told.get(key)
+                .or(() -> cache.get(key)
                         .filter(each -> isWithin(FRESH, each.atNanos()))
                         .map(Cached::schema));
     }
@@ -63,14 +63,14 @@ final class KnownSchemas implements SchemaDirectory {
     }
 
     /** The response to a request, if this broker can give it without waiting. */
-    Optional<DescribeSchema.Result> answerAtOnce(DescribeSchema request) {
+    Optional<DescribeSchema.Result> respondImmediately(DescribeSchema request) {
         return request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS || isWithin(AFTER_DELETION, deletedAtNanos)
                 ? Optional.empty()
                 : known(request.key()).map(schema -> trimmed(schema, request));
     }
 
     /** The leader's response to a request. Blocks. */
-    DescribeSchema.Result answer(DescribeSchema request, RequestContext context) throws InterruptedException {
+    DescribeSchema.Result respond(DescribeSchema request, RequestContext context) throws InterruptedException {
         Optional<DescribeSchema.Result> found = request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS
                 ? confirm(request.key(), context)
                 : confirmOrRecall(request.key(), context);
@@ -80,7 +80,7 @@ final class KnownSchemas implements SchemaDirectory {
     /** Call when a client has deleted versions through this broker, and so expects not to find them here. */
     void deleted() {
         deletedAtNanos = nanoTime.getAsLong();
-        told.clear();
+        cache.clear();
     }
 
     /** An ID never changes its meaning, so a stale response is better than none. */
@@ -90,7 +90,7 @@ final class KnownSchemas implements SchemaDirectory {
             return confirm(key, context);
         } catch (RequestException e) {
             DescribeSchema.Result recalled =
-                    replicated(key).or(() -> told.get(key).map(Cached::schema)).orElseThrow(() -> e);
+                    replicated(key).or(() -> cache.get(key).map(Cached::schema)).orElseThrow(() -> e);
             remember(key, recalled); // otherwise every lookup would wait for the leader
             return Optional.of(recalled);
         }
@@ -108,7 +108,7 @@ final class KnownSchemas implements SchemaDirectory {
             if (e.code() != ErrorCode.UNKNOWN_SCHEMA) {
                 throw e;
             }
-            told.remove(key);
+            cache.remove(key);
             return Optional.empty();
         }
     }
@@ -120,7 +120,7 @@ final class KnownSchemas implements SchemaDirectory {
                     + schema.versions().stream()
                             .mapToLong(each -> StoredSchema.bytesOf(each.subject()))
                             .sum();
-            told.put(key, new Cached(schema, nanoTime.getAsLong()), weight);
+            cache.put(key, new Cached(schema, nanoTime.getAsLong()), weight);
         }
     }
 

@@ -89,7 +89,7 @@ record Registrar(
                     return result;
                 }
                 case Registration.Outcome.Compare(Comparisons comparisons) -> {
-                    refuseConflicts(
+                    rejectConflicts(
                             request.subject(), comparisons.level(), conflicts(parsed, comparisons, deadline, client));
                     comparisons.steps().forEach(step -> passed.add(step.key()));
                 }
@@ -148,7 +148,7 @@ record Registrar(
             throws InterruptedException {
         Resolution resolution = registry.read(state -> Queries.resolve(state, request));
         SchemaParser.Parsed sent = parser.parse(request.schema(), resolution, Sender.of(request.normalize()), client);
-        SchemaParser.Parsed parsed = new SchemaParser.Parsed(sent.candidate().forLookUp(), sent.schema());
+        SchemaParser.Parsed parsed = new SchemaParser.Parsed(sent.candidate().forLookup(), sent.schema());
         Optional<FindSchemaVersion.Result> found =
                 registry.read(state -> Queries.find(state, request, parsed.candidate()));
         if (found.isEmpty()) {
@@ -220,7 +220,7 @@ record Registrar(
         return conflicts;
     }
 
-    private static void refuseConflicts(String subject, CompatibilityLevel level, List<SchemaConflict> conflicts) {
+    private static void rejectConflicts(String subject, CompatibilityLevel level, List<SchemaConflict> conflicts) {
         if (!conflicts.isEmpty()) {
             throw new RequestException(
                     ErrorCode.INCOMPATIBLE_SCHEMA,

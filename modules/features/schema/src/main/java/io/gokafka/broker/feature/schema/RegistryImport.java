@@ -172,7 +172,7 @@ final class RegistryImport {
             try {
                 leader.make(new RegistryChange.Add(entry, true));
             } catch (RequestException e) {
-                requireRefusal(e);
+                requireRejection(e);
                 if (sameId != null) {
                     noteIdClash(entry, sameId);
                 } else if (e.code() == ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED) {
@@ -243,11 +243,11 @@ final class RegistryImport {
         Map<String, SchemaSettings> own = followed(here.settings());
         Map<String, SchemaSettings> wantedSettings = followed(there.settings());
         // The settings of a subject that the source has not listed are unknown.
-        Set<String> told =
+        Set<String> reported =
                 wanted.stream().map(entry -> entry.version().subject()).collect(Collectors.toSet());
         own.keySet()
                 .removeIf(subject -> !there.isComplete()
-                        && !told.contains(subject)
+                        && !reported.contains(subject)
                         && !there.settings().containsKey(subject));
         if (!terms.promoted().isEmpty()) {
             // The source may delete or lock the subjects of topics that have migrated away.
@@ -310,7 +310,7 @@ final class RegistryImport {
             leader.make(change);
             return true;
         } catch (RequestException e) {
-            requireRefusal(e);
+            requireRejection(e);
             // A schema that this registry cannot accept leaves its ID unused, so no record is misread.
             boolean isInvalid =
                     e.code() != ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED && e.code() != ErrorCode.SCHEMA_REFERENCED;
@@ -319,7 +319,7 @@ final class RegistryImport {
         }
     }
 
-    private static void requireRefusal(RequestException e) {
+    private static void requireRejection(RequestException e) {
         switch (e.code()) {
             case INVALID_REQUEST, INVALID_SUBJECT, INVALID_SCHEMA, SCHEMA_CHANGE_NOT_PERMITTED, SCHEMA_REFERENCED -> {}
             default -> throw e;

@@ -35,7 +35,7 @@ final class RegistryLeader {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     /** An unreachable leader is awaited for little longer than it takes to elect another. */
-    private static final Duration ONE_TRY = Duration.ofSeconds(7);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(7);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -70,7 +70,7 @@ final class RegistryLeader {
             try {
                 return attempt(request, mayPassOn, action);
             } catch (RequestException e) {
-                if (!mayPassOn || !isWorthAnotherTry(request, e.code()) || deadline.passed()) {
+                if (!mayPassOn || !isRetriable(request, e.code()) || deadline.passed()) {
                     throw e.code() == ErrorCode.NOT_LEADER ? noLeader() : e;
                 }
             }
@@ -98,11 +98,11 @@ final class RegistryLeader {
         if (!mayPassOn) {
             throw noLeader();
         }
-        return kernel.caller().ask(leader, request, ONE_TRY);
+        return kernel.caller().ask(leader, request, ATTEMPT_TIMEOUT);
     }
 
     /** A second deletion would fail or hit another version. All other requests can be retried after an unknown outcome. */
-    private static boolean isWorthAnotherTry(Request<?> request, ErrorCode code) {
+    private static boolean isRetriable(Request<?> request, ErrorCode code) {
         return switch (code) {
             case NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
             case INDETERMINATE, TIMEOUT ->

@@ -100,12 +100,12 @@ final class RegistryPartition implements HostedPartition, Registry {
     }
 
     /** Waits for a state machine's response. A request that has not started by the timeout never starts. */
-    static <T> T await(CompletableFuture<T> answer, ErrorCode whenLate) throws InterruptedException {
+    static <T> T await(CompletableFuture<T> response, ErrorCode whenLate) throws InterruptedException {
         try {
-            return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RequestException refused
-                    ? refused
+            throw e.getCause() instanceof RequestException rejected
+                    ? rejected
                     : new RequestException(ErrorCode.INTERNAL, "the schema registry failed: " + e.getCause());
         } catch (TimeoutException _) {
             throw new RequestException(
@@ -113,7 +113,7 @@ final class RegistryPartition implements HostedPartition, Registry {
                     "a majority of the registry's replicas did not respond within " + TIMEOUT.toSeconds()
                             + " s; try again");
         } finally {
-            answer.cancel(false);
+            response.cancel(false);
         }
     }
 

@@ -38,12 +38,12 @@ record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar reg
         router.addBlocking(
                 CheckSchema.class,
                 (r, client) -> leader.apply(r, client, registry -> registrar.check(r, registry, client)));
-        addLookUpById();
-        addQuestion(DescribeSchemaVersion.class, Queries::version);
-        addQuestion(ListSchemaVersions.class, Queries::versions);
-        addQuestion(ListSubjects.class, Queries::subjects);
-        addQuestion(ListSchemas.class, Queries::schemas);
-        addQuestion(DescribeSchemaSettings.class, (state, r) -> SettingsDecisions.inEffect(state, r.subject()));
+        addLookupById();
+        addQuery(DescribeSchemaVersion.class, Queries::version);
+        addQuery(ListSchemaVersions.class, Queries::versions);
+        addQuery(ListSubjects.class, Queries::subjects);
+        addQuery(ListSchemas.class, Queries::schemas);
+        addQuery(DescribeSchemaSettings.class, (state, r) -> SettingsDecisions.inEffect(state, r.subject()));
         addChange(AlterSchemaConfig.class, (state, r) -> SettingsDecisions.alter(state, r, registrar.capacity()));
         addChange(AlterSchemaMode.class, (state, r) -> SettingsDecisions.alter(state, r, registrar.capacity()));
         addDeletion(DeleteSubject.class, Deletions::delete);
@@ -51,16 +51,16 @@ record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar reg
     }
 
     /** A lookup of a known ID or GUID needs no thread. */
-    private void addLookUpById() {
-        BlockingHandler<DescribeSchema, DescribeSchema.Result> askLeader = known::answer;
+    private void addLookupById() {
+        BlockingHandler<DescribeSchema, DescribeSchema.Result> askLeader = known::respond;
         router.add(
                 DescribeSchema.class,
-                (request, client) -> known.answerAtOnce(request)
+                (request, client) -> known.respondImmediately(request)
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> askLeader.handle(request, client)));
     }
 
-    private <Q extends Request<R>, R extends Response> void addQuestion(
+    private <Q extends Request<R>, R extends Response> void addQuery(
             Class<Q> kind, BiFunction<SchemasState, Q, R> query) {
         router.addBlocking(
                 kind,
@@ -75,9 +75,9 @@ record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar reg
     private <Q extends Request<R>, R extends Response> void addDeletion(
             Class<Q> kind, BiFunction<SchemasState, Q, Decision<R>> decision) {
         router.addBlocking(kind, (r, client) -> {
-            R answer = change(r, client, decision);
+            R response = change(r, client, decision);
             known.deleted();
-            return answer;
+            return response;
         });
     }
 

@@ -98,9 +98,9 @@ final class SchemaRules {
 
     /** The lookup has already waited for a leader, and a second wait would outlast the client's timeout. */
     private static boolean hasNoLeader(Throwable failure) {
-        return failure.getCause() instanceof RequestException refused
+        return failure.getCause() instanceof RequestException rejected
                 && List.of(ErrorCode.NO_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.TIMEOUT)
-                        .contains(refused.code());
+                        .contains(rejected.code());
     }
 
     /** Anyone who may see a subject may see its compatibility level, since listings show it too. */
@@ -116,13 +116,13 @@ final class SchemaRules {
      */
     private static CompletableFuture<DescribeSchema.Result> describe(DescribeSchema request, Caller who) {
         DescribeSchema confirmed = new DescribeSchema(request.key(), DescribeSchema.Detail.CONFIRMED_VERSIONS);
-        CompletableFuture<DescribeSchema.Result> answer = request.equals(confirmed)
+        CompletableFuture<DescribeSchema.Result> response = request.equals(confirmed)
                 ? who.ask(confirmed)
                 : who.ask(new DescribeSchema(request.key(), DescribeSchema.Detail.KNOWN_VERSIONS))
                         .thenCompose(known -> readable(known, who).isPresent()
                                 ? CompletableFuture.completedFuture(known)
                                 : who.ask(confirmed));
-        return answer.thenApply(found -> {
+        return response.thenApply(found -> {
             String subject = readable(found, who)
                     .orElseThrow(
                             () -> who.refusal(

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 record CoordinatorClient(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coordinators) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     static final Duration PAUSE = Duration.ofMillis(20);
-    private static final Duration ONE_TRY = Duration.ofSeconds(1);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Sends one request to the share coordinator. Fails with {@code TIMEOUT} as soon as an unresponsive coordinator is replaced. */
     <R extends Response> R askStateOnce(String group, Request<R> request, Duration timeout)
@@ -106,18 +106,22 @@ record CoordinatorClient(Kernel kernel, CoordinatorRuntime<ShareCoordinator> coo
     }
 
     /** Passes each attempt its timeout. The first ones are short, so that a dead coordinator is abandoned quickly. */
-    private static <T> T repeat(String whom, Set<ErrorCode> alsoAfter, ClusterCaller.Attempt<T> attempt)
+    private static <T> T repeat(String coordinator, Set<ErrorCode> alsoAfter, ClusterCaller.Attempt<T> attempt)
             throws InterruptedException {
         Set<ErrorCode> after = EnumSet.of(ErrorCode.STORAGE_ERROR);
         after.addAll(ClusterCaller.NOT_DONE);
         after.addAll(alsoAfter);
         try {
             return ClusterCaller.retry(
-                    TIMEOUT, PAUSE, after, waited -> attempt.run(waited.compareTo(ONE_TRY) > 0 ? waited : ONE_TRY));
+                    TIMEOUT,
+                    PAUSE,
+                    after,
+                    waited -> attempt.run(waited.compareTo(ATTEMPT_TIMEOUT) > 0 ? waited : ATTEMPT_TIMEOUT));
         } catch (RequestException e) {
             throw after.contains(e.code())
                     ? new RequestException(
-                            ErrorCode.UNAVAILABLE, whom + " is temporarily unavailable; try again: " + e.getMessage())
+                            ErrorCode.UNAVAILABLE,
+                            coordinator + " is temporarily unavailable; try again: " + e.getMessage())
                     : e;
         }
     }

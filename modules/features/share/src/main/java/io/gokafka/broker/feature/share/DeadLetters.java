@@ -68,7 +68,7 @@ final class DeadLetters {
         long now = services.nanos();
         Map<ShareQueue, Long> waited = new LinkedHashMap<>();
         for (ShareQueue queue : queues) {
-            if (queue.isOpen() && !writing.contains(queue) && queue.look(SharePartition::hasDeadLetters)) {
+            if (queue.isOpen() && !writing.contains(queue) && queue.inspect(SharePartition::hasDeadLetters)) {
                 waited.put(queue, now - nextTurn.computeIfAbsent(queue, _ -> now));
             }
         }
@@ -89,7 +89,7 @@ final class DeadLetters {
             for (int i = 0; i < MAX_BATCHES && queue.isOpen(); i++) {
                 int wanted = Math.min(MAX_RECORDS, 2 * fitted); // the topic may only accept small batches
 
-                List<Range> waiting = queue.look(partition -> partition.deadLetters(wanted));
+                List<Range> waiting = queue.inspect(partition -> partition.deadLetters(wanted));
                 if (waiting.isEmpty()) {
                     break;
                 }

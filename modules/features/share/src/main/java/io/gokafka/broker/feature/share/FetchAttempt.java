@@ -125,7 +125,7 @@ final class FetchAttempt {
                 parts.forEach(FetchAttempt::giveBack);
             }
         }
-        return answer();
+        return response();
     }
 
     private void acquire() throws InterruptedException {
@@ -340,7 +340,7 @@ final class FetchAttempt {
         part.delivery = null;
     }
 
-    private ShareFetch.Result answer() {
+    private ShareFetch.Result response() {
         Map<SharedPartition, ShareFetch.PartitionResult> results = new LinkedHashMap<>();
         acknowledged
                 .keySet()

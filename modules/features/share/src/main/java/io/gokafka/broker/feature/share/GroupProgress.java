@@ -41,7 +41,7 @@ final class GroupProgress {
      * @param states the partitions to track; others are forgotten
      * @param stats the statistics of the unchanged states
      */
-    List<TopicPartition> look(
+    List<TopicPartition> check(
             Map<TopicPartition, Optional<ShareState>> states, List<QueueFigures> stats, SharePartition.Moment now) {
         Map<TopicPartition, QueueFigures> measured = new HashMap<>();
         stats.forEach(each -> measured.put(new TopicPartition(each.topic(), each.partition()), each));

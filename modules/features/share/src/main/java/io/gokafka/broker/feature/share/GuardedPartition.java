@@ -13,7 +13,7 @@ final class GuardedPartition {
         this.records = records;
     }
 
-    <T> T look(Function<SharePartition, T> query) {
+    <T> T inspect(Function<SharePartition, T> query) {
         lock.lock();
         try {
             return query.apply(records);

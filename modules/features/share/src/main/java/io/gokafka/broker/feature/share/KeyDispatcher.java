@@ -72,7 +72,7 @@ final class KeyDispatcher implements Dispatcher {
         skipDeleted(now);
         long end = log.end(isolation);
         return !handover.isClosing()
-                && records.look(partition -> partition.nextOffset(end, now).isPresent()
+                && records.inspect(partition -> partition.nextOffset(end, now).isPresent()
                         || nextRead(end, now).isPresent());
     }
 
@@ -106,7 +106,7 @@ final class KeyDispatcher implements Dispatcher {
         Moment before = clock.get();
         skipDeleted(before);
         long end = log.end(isolation);
-        OptionalLong from = records.look(_ -> nextRead(end, before));
+        OptionalLong from = records.inspect(_ -> nextRead(end, before));
         if (from.isEmpty()) {
             return false;
         }
@@ -138,7 +138,7 @@ final class KeyDispatcher implements Dispatcher {
         long start = log.logStartOffset();
         long end = log.end(isolation);
         int maxLocks = now.config().maxRecordLocks();
-        return records.look(partition -> {
+        return records.inspect(partition -> {
             long share = workers.share(claim.member(), Math.min(order.lines().lines(), maxLocks));
             return partition.available(
                     start, end, Math.min(Math.min(share, claim.wanted()), maxLocks - partition.locked()));
@@ -148,7 +148,7 @@ final class KeyDispatcher implements Dispatcher {
     private void deliver(NavigableSet<Long> wanted, Delivery delivery, int maxBytes, boolean mayExceed) {
         // Responses shrink while slow workers hold the budget.
         long limit = Math.min(
-                Math.min(maxBytes, MAX_RESPONSE_BYTES), memory.answers().available() / 8);
+                Math.min(maxBytes, MAX_RESPONSE_BYTES), memory.responses().available() / 8);
         while (!wanted.isEmpty() && delivery.claim().wanted() > 0) {
             long first = wanted.getFirst();
             long room = limit - delivery.bytes();
@@ -171,7 +171,7 @@ final class KeyDispatcher implements Dispatcher {
     private void lock(JobReader.Found found, Delivery delivery) {
         Claim claim = delivery.claim();
         long before = claim.count();
-        Reservation reserved = memory.answers().reserve(found.batch().sizeInBytes(), Duration.ZERO);
+        Reservation reserved = memory.responses().reserve(found.batch().sizeInBytes(), Duration.ZERO);
         records.update(partition -> {
             if (handover.isClosing()) {
                 claim.end();
@@ -207,7 +207,7 @@ final class KeyDispatcher implements Dispatcher {
 
     @Override
     public List<Range> toStore(Supplier<List<KeyLines.Run>> offsets) {
-        return records.look(_ -> order.toStore(offsets.get(), clock.get()));
+        return records.inspect(_ -> order.toStore(offsets.get(), clock.get()));
     }
 
     @Override
@@ -221,7 +221,7 @@ final class KeyDispatcher implements Dispatcher {
     @Override
     public Optional<KeyWaits> keyWaits() {
         long end = log.end(isolation);
-        return Optional.of(records.look(partition -> {
+        return Optional.of(records.inspect(partition -> {
             Moment now = clock.get();
             partition.endPauses(now);
             boolean lacksRoom = order.firstUnread() < end && order.lines().entries() >= nearlyFull(now);

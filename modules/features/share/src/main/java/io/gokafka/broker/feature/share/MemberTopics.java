@@ -54,10 +54,10 @@ final class MemberTopics {
     }
 
     private void checkRight(String topic) {
-        Optional<Failure> refusal = verdicts.computeIfAbsent(
+        Optional<Failure> rejection = verdicts.computeIfAbsent(
                 topic, _ -> check(Right.topic(Operation.READ, topic)).or(() -> checkDeadLetters(topic)));
-        if (refusal.isPresent()) {
-            throw refusal.get().toException();
+        if (rejection.isPresent()) {
+            throw rejection.get().toException();
         }
     }
 
@@ -79,14 +79,14 @@ final class MemberTopics {
         }
         boolean isKnown = services.calls().askState(group, new ListShareStates(group)).states().stream()
                 .anyMatch(state -> state.key().topicId().equals(key.topicId()));
-        Optional<Failure> refusal = isKnown
+        Optional<Failure> rejection = isKnown
                 ? Optional.empty()
                 : checkLetters(services.image()
                         .topic(key.topicId())
                         .orElseThrow(() -> ShareServices.unknownTopic(key.topicId()))
                         .name());
-        if (refusal.isPresent()) {
-            throw refusal.get().toException();
+        if (rejection.isPresent()) {
+            throw rejection.get().toException();
         }
     }
 

@@ -59,7 +59,7 @@ final class OffsetDispatcher implements Dispatcher {
     private OptionalLong nextOffset(Moment now) {
         long start = log.logStartOffset();
         long end = log.end(now.config().isolation());
-        return records.look(partition -> {
+        return records.inspect(partition -> {
             OptionalLong next = partition.nextOffset(end, now);
             if (next.isPresent() && next.getAsLong() < start) {
                 partition.skipDeleted(start);

@@ -12,14 +12,14 @@ final class OrderingMemory {
 
     private final long sharedEntries;
     private final BatchCache batches;
-    private final MemoryBudget answers;
+    private final MemoryBudget responses;
     private final AtomicLong entries = new AtomicLong();
     private final AtomicInteger busyQueues = new AtomicInteger();
 
     OrderingMemory(MemoryAccount heap) {
         sharedEntries = heap.partOfHeap(32) / BYTES_OF_ENTRY;
         batches = new BatchCache(heap.partOfHeap(32));
-        answers = heap.pooled("ordered-jobs", heap.partOfHeap(16));
+        responses = heap.pooled("ordered-jobs", heap.partOfHeap(16));
     }
 
     BatchCache batches() {
@@ -27,8 +27,8 @@ final class OrderingMemory {
     }
 
     /** The budget for jobs in flight to workers. */
-    MemoryBudget answers() {
-        return answers;
+    MemoryBudget responses() {
+        return responses;
     }
 
     /**

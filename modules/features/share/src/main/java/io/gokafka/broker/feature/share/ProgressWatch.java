@@ -20,24 +20,24 @@ import java.util.concurrent.Semaphore;
  * Finds stalled partitions from the stored states of the share groups that this broker coordinates. {@link StallReporter} misses some,
  * because a partition's leader only knows a group after a fetch in its term, and forgets idle groups.
  *
- * <p>Threading: one worker calls {@link #look}, which blocks. Each group is checked on a virtual thread, one at a time per group.
+ * <p>Threading: one worker calls {@link #check}, which blocks. Each group is checked on a virtual thread, one at a time per group.
  */
 final class ProgressWatch {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** With the default lock duration, a group is checked every 2 s. */
-    private static final int LOOKS_A_LOCK = 16;
+    private static final int CHECKS_PER_LOCK = 16;
 
-    private static final int MAX_LOOKS = 32;
+    private static final int MAX_CHECKS = 32;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Logger LOG = System.getLogger(ProgressWatch.class.getName());
 
-    private record Watched(GroupProgress progress, Thread lastLook, long nextLook) {}
+    private record Watched(GroupProgress progress, Thread lastCheck, long nextCheck) {}
 
     private final ShareServices services;
     private final ShareGroups groups;
     private final QueueMeter meter;
-    private final Semaphore looks = new Semaphore(MAX_LOOKS);
+    private final Semaphore checks = new Semaphore(MAX_CHECKS);
     private final Map<String, Watched> watched = new HashMap<>();
 
     ProgressWatch(ShareServices services, ShareGroups groups, QueueMeter meter) {
@@ -46,7 +46,7 @@ final class ProgressWatch {
         this.meter = meter;
     }
 
-    void look() throws InterruptedException {
+    void check() throws InterruptedException {
         // The first fetch of any member creates the internal topic.
         if (!services.kernel().router().isOpen()
                 || services.image().topic(ShareCoordinator.TOPIC).isEmpty()) {
@@ -65,32 +65,32 @@ final class ProgressWatch {
 
     private void startIfDue(String group, List<String> topics) throws InterruptedException {
         Watched known = watched.get(group);
-        if (known != null && (known.lastLook.isAlive() || !services.clock().isPast(known.nextLook))) {
+        if (known != null && (known.lastCheck.isAlive() || !services.clock().isPast(known.nextCheck))) {
             return;
         }
         GroupProgress progress = known == null ? new GroupProgress() : known.progress;
         ShareGroupConfig config = services.settings().configOf(services.image(), group);
-        long nextLook = services.clock().deadline(config.recordLockDuration().dividedBy(LOOKS_A_LOCK));
-        looks.acquire();
+        long nextCheck = services.clock().deadline(config.recordLockDuration().dividedBy(CHECKS_PER_LOCK));
+        checks.acquire();
         Thread look = Thread.ofVirtual().name("share-progress-look").start(() -> {
             try {
-                lookAt(group, topics, progress, config);
+                checkGroup(group, topics, progress, config);
             } catch (RequestException | InterruptedException e) {
                 LOG.log(Level.DEBUG, "Failed to read share group progress; will retry: {0}", e.getMessage());
             } finally {
-                looks.release();
+                checks.release();
             }
         });
-        watched.put(group, new Watched(progress, look, nextLook));
+        watched.put(group, new Watched(progress, look, nextCheck));
     }
 
-    private void lookAt(String group, List<String> topics, GroupProgress progress, ShareGroupConfig config)
+    private void checkGroup(String group, List<String> topics, GroupProgress progress, ShareGroupConfig config)
             throws InterruptedException {
         Map<TopicPartition, Optional<ShareState>> states = states(group, topics);
         List<ShareState> unchanged = states.entrySet().stream()
                 .flatMap(each -> each.getValue().filter(state -> progress.isUnchanged(each.getKey(), state)).stream())
                 .toList();
-        List<TopicPartition> stalled = progress.look(states, meter.stats(unchanged), services.now(config));
+        List<TopicPartition> stalled = progress.check(states, meter.stats(unchanged), services.now(config));
         if (!stalled.isEmpty()) {
             services.kernel().caller().await(groups.reportStalled(group, stalled), TIMEOUT);
         }

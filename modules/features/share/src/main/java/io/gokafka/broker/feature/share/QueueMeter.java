@@ -224,10 +224,10 @@ final class QueueMeter {
             return new Measure(
                     start,
                     reader.end(isolation),
-                    loaded.map(queue -> queue.look(SharePartition::locked)).orElse(0L),
+                    loaded.map(queue -> queue.inspect(SharePartition::locked)).orElse(0L),
                     oldest < 0 ? oldest : oldest + delay,
                     delayed,
-                    loaded.map(queue -> queue.look(SharePartition::dropped)).orElse(-1L),
+                    loaded.map(queue -> queue.inspect(SharePartition::dropped)).orElse(-1L),
                     loaded.map(ShareQueue::expired).orElse(-1L),
                     loaded.flatMap(ShareQueue::keyWaits));
         } catch (RequestException e) {

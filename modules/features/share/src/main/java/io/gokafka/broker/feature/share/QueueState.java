@@ -55,7 +55,7 @@ record QueueState(
     private static final int FOR_STATE = 1;
 
     /** Each import is one batch in the state log. */
-    private static final int BYTES_AT_ONCE = 256 << 10;
+    private static final int MAX_BATCH_BYTES = 256 << 10;
 
     private static final Position DELETED = new Position(-1, List.of());
 
@@ -207,7 +207,7 @@ record QueueState(
         for (Map.Entry<TopicPartition, Position> change : changes.entrySet()) {
             if (room <= 0) {
                 pieces.add(new TreeMap<>());
-                room = BYTES_AT_ONCE;
+                room = MAX_BATCH_BYTES;
             }
             pieces.getLast().put(change.getKey(), change.getValue());
             room -= 100

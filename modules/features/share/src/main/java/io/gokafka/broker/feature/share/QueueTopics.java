@@ -46,7 +46,7 @@ final class QueueTopics {
         this.coordinators = coordinators;
     }
 
-    void look() throws InterruptedException {
+    void check() throws InterruptedException {
         ClusterImage image = services.image();
         firstSeen = listed(image);
         Set<Use> nowDone = new HashSet<>();

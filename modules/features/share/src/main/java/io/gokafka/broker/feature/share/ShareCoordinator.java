@@ -297,7 +297,7 @@ final class ShareCoordinator implements Coordinator {
 
     /** Commits records, or confirms leadership if there are none, and then reads the response from a state that includes them. */
     private <T> CompletableFuture<T> commit(
-            Function<ShareStates, List<ShareRecord>> decide, Function<ShareStates, T> answer) {
+            Function<ShareStates, List<ShareRecord>> decide, Function<ShareStates, T> response) {
         return ERRORS.translate(() -> operations
                 .decide(
                         Long.toString(decisions.incrementAndGet()),
@@ -307,7 +307,7 @@ final class ShareCoordinator implements Coordinator {
                                         .toList(),
                                 true))
                 .thenCompose(
-                        _ -> operations.readUnconfirmed(answer).exceptionallyCompose(ShareCoordinator::afterCommit)));
+                        _ -> operations.readUnconfirmed(response).exceptionallyCompose(ShareCoordinator::afterCommit)));
     }
 
     /** The records are committed, so a failed read must not claim that nothing was done. */

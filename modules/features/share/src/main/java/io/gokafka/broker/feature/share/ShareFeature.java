@@ -138,12 +138,12 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
             queues.tick();
             deadLetters.tick(queues.all());
         }));
-        context.addJob(Worker.of("share-upkeep", ShareMaintenance.INTERVAL, upkeep::look));
-        context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::look));
+        context.addJob(Worker.of("share-upkeep", ShareMaintenance.INTERVAL, upkeep::check));
+        context.addJob(Worker.of("share-stalls", StallReporter.INTERVAL, new StallReporter(services, queues)::check));
         context.addJob(
-                Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::look));
+                Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::check));
         context.addJob(Worker.of(
-                "share-topics", ShareMaintenance.INTERVAL, new QueueTopics(services, meter, coordinators)::look));
+                "share-topics", ShareMaintenance.INTERVAL, new QueueTopics(services, meter, coordinators)::check));
         PortableStates.of(context)
                 .add(new QueueState(
                         kernel.caller(),

@@ -20,7 +20,7 @@ import java.util.function.Function;
  * Background work on stored states: cleans up deleted topics and groups, and resumes dead letters after a failover. Also lists statistics
  * for all states that this broker coordinates.
  *
- * <p>Threading: one worker calls {@link #look}, and {@link #queues} is thread-safe. Both block.
+ * <p>Threading: one worker calls {@link #check}, and {@link #queues} is thread-safe. Both block.
  */
 final class ShareMaintenance implements QueueUsage {
     static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -81,7 +81,7 @@ final class ShareMaintenance implements QueueUsage {
         return isWhole;
     }
 
-    void look() throws InterruptedException {
+    void check() throws InterruptedException {
         if (!services.kernel().router().isOpen()
                 || !services.kernel().metadata().isFreshSinceStart()) {
             return;

@@ -185,11 +185,11 @@ final class SharePartition {
         expired += isExpired ? OffsetGap.countOutside(gaps, first, last + 1) : 0;
     }
 
-    /** The first {@code most} available offsets that are at least {@code from} and below {@code readableEnd}. */
-    NavigableSet<Long> available(long from, long readableEnd, long most) {
+    /** The first {@code max} available offsets that are at least {@code from} and below {@code readableEnd}. */
+    NavigableSet<Long> available(long from, long readableEnd, long max) {
         NavigableSet<Long> found = new TreeSet<>();
         for (long next = available.firstFrom(from).orElse(readableEnd);
-                next < readableEnd && found.size() < most;
+                next < readableEnd && found.size() < max;
                 next = available.firstFrom(next + 1).orElse(readableEnd)) {
             found.add(next);
         }
@@ -527,10 +527,10 @@ final class SharePartition {
         return !archiving.isEmpty();
     }
 
-    /** The first {@code most} offsets that are waiting for the dead-letter topic. They remain until {@link #archive}. */
-    List<Range> deadLetters(int most) {
+    /** The first {@code max} offsets that are waiting for the dead-letter topic. They remain until {@link #archive}. */
+    List<Range> deadLetters(int max) {
         List<Range> found = new ArrayList<>();
-        long left = most;
+        long left = max;
         for (Iterator<Span<Death>> spans = archiving.all().iterator(); spans.hasNext() && left > 0; ) {
             Span<Death> span = spans.next();
             long size = Math.min(left, span.size());

@@ -129,8 +129,8 @@ final class ShareQueue {
     }
 
     /** Reads the share partition under its lock. */
-    <T> T look(Function<SharePartition, T> query) {
-        return dispatcher.records().look(query);
+    <T> T inspect(Function<SharePartition, T> query) {
+        return dispatcher.records().inspect(query);
     }
 
     private void update(Consumer<SharePartition> action) {
@@ -226,14 +226,14 @@ final class ShareQueue {
         if (!isOpen() || hasWork(now)) {
             return 0;
         }
-        long paused = look(partition -> partition.nanosUntilDue(now));
+        long paused = inspect(partition -> partition.nanosUntilDue(now));
         return Math.min(delayed, Math.max(1, paused));
     }
 
     /** How many offsets were deleted before they were finished, even if no member has fetched since. */
     long expired() {
         dispatcher.skipDeleted(now());
-        return look(SharePartition::expired);
+        return inspect(SharePartition::expired);
     }
 
     /** The nanoseconds since any member fetched or acknowledged; 0 while a fetch is waiting. */
@@ -324,7 +324,7 @@ final class ShareQueue {
     /** Completes if the stored state still has this queue's epoch and term, and otherwise closes the queue. */
     CompletableFuture<Boolean> verify() {
         lastUsed = services.nanos();
-        return send(look(partition -> new PendingWrite(new SharePartition.Change(List.of()), List.of(), partition)));
+        return send(inspect(partition -> new PendingWrite(new SharePartition.Change(List.of()), List.of(), partition)));
     }
 
     private CompletableFuture<Boolean> store(Function<SharePartition, SharePartition.Change> decide) {
@@ -334,19 +334,19 @@ final class ShareQueue {
     private CompletableFuture<Boolean> store(
             Function<SharePartition, SharePartition.Change> decide, Supplier<List<KeyLines.Run>> held) {
         PendingWrite storing =
-                look(partition -> new PendingWrite(decide.apply(partition), dispatcher.toStore(held), partition));
+                inspect(partition -> new PendingWrite(decide.apply(partition), dispatcher.toStore(held), partition));
         if (storing.write.ranges().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        CompletableFuture<Boolean> answer = send(storing);
+        CompletableFuture<Boolean> response = send(storing);
         wakeIfWork(); // locks are free for new records
-        return answer;
+        return response;
     }
 
     private CompletableFuture<Boolean> send(PendingWrite storing) {
         lastWritten = services.nanos();
         writer.add(storing);
-        return storing.answer;
+        return storing.response;
     }
 
     /** Expires locks, and closes the queue if it is obsolete or idle. Does not block. */
@@ -375,7 +375,7 @@ final class ShareQueue {
     private final class PendingWrite implements StateWriter.Pending {
         private final SharePartition.Change change;
         private final Write write;
-        private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> response = new CompletableFuture<>();
 
         PendingWrite(SharePartition.Change change, List<Range> locks, SharePartition partition) {
             this.change = change;
@@ -403,7 +403,7 @@ final class ShareQueue {
             switch (outcome) {
                 case STORED -> {
                     dispatcher.stored(change);
-                    answer.complete(true);
+                    response.complete(true);
                     wakeIfWork();
                 }
                 case FENCED_TERM ->
@@ -417,18 +417,18 @@ final class ShareQueue {
 
         private void fenced(ErrorCode code, String message) {
             close();
-            answer.completeExceptionally(new RequestException(code, message));
+            response.completeExceptionally(new RequestException(code, message));
         }
 
         @Override
         public void late(Failure why) {
-            answer.completeExceptionally(new RequestException(
+            response.completeExceptionally(new RequestException(
                     ErrorCode.INDETERMINATE, "the share coordinator did not confirm the change: " + why.message()));
         }
 
         @Override
         public boolean isWanted() {
-            return isOpen() && !(change.isEmpty() && answer.isDone());
+            return isOpen() && !(change.isEmpty() && response.isDone());
         }
     }
 }

@@ -250,7 +250,7 @@ final class ShareQueues {
         long ranges = 0;
         for (ShareQueue queue : all()) {
             queue.tick();
-            ranges += queue.look(SharePartition::ranges);
+            ranges += queue.inspect(SharePartition::ranges);
         }
         services.countRanges(ranges);
         queues.forEach((key, queue) -> {

@@ -65,7 +65,7 @@ final class ShareRules {
 
     private static CompletableFuture<DescribeShareOffsets.Result> describe(DescribeShareOffsets request, Caller who) {
         who.needs(Right.group(Operation.DESCRIBE, request.group()));
-        Map<TopicPartition, Failure> refused =
+        Map<TopicPartition, Failure> rejected =
                 who.check(Operation.DESCRIBE, request.partitions().orElse(List.of()));
         return who.ask(new DescribeShareOffsets(
                         request.group(), request.partitions().map(who::visible)))
@@ -73,7 +73,7 @@ final class ShareRules {
                         result.partitions().stream()
                                 .filter(each -> who.sees(each.topic()))
                                 .toList(),
-                        both(refused, result.failures())));
+                        both(rejected, result.failures())));
     }
 
     private static CompletableFuture<AlterShareOffsets.Result> alter(AlterShareOffsets request, Caller who) {
@@ -84,11 +84,11 @@ final class ShareRules {
         Map<TopicPartition, Failure> unreadable =
                 who.check(Operation.READ, request.offsets().keySet());
         return deniedAdditions(request, who).thenCompose(denied -> {
-            Map<TopicPartition, Failure> refused = both(unreadable, denied);
+            Map<TopicPartition, Failure> rejected = both(unreadable, denied);
             Map<TopicPartition, Long> allowed = new HashMap<>(request.offsets());
-            allowed.keySet().removeAll(refused.keySet());
+            allowed.keySet().removeAll(rejected.keySet());
             return who.ask(new AlterShareOffsets(request.group(), allowed))
-                    .thenApply(result -> new AlterShareOffsets.Result(both(refused, result.failures())));
+                    .thenApply(result -> new AlterShareOffsets.Result(both(rejected, result.failures())));
         });
     }
 
@@ -130,8 +130,8 @@ final class ShareRules {
         return who.ask(new DescribeShareOffsets(group, Optional.empty()))
                 .thenApply(result ->
                         result.partitions().stream().map(QueueFigures::topic).toList())
-                .exceptionallyCompose(failure -> failure.getCause() instanceof RequestException refusal
-                                && refusal.code() == ErrorCode.UNKNOWN_GROUP
+                .exceptionallyCompose(failure -> failure.getCause() instanceof RequestException rejection
+                                && rejection.code() == ErrorCode.UNKNOWN_GROUP
                         ? CompletableFuture.completedFuture(List.of())
                         : CompletableFuture.failedFuture(failure));
     }
@@ -140,18 +140,18 @@ final class ShareRules {
         who.changes(
                 Right.group(Operation.DELETE, request.group()),
                 request.topics().stream().map(topic -> "topic '" + Changes.cut(topic, 255) + "'"));
-        Map<String, Failure> refused = new HashMap<>();
+        Map<String, Failure> rejected = new HashMap<>();
         who.check(
                         Operation.READ,
                         request.topics().stream()
                                 .map(topic -> new TopicPartition(topic, 0))
                                 .toList())
-                .forEach((partition, why) -> refused.put(partition.topic(), why));
+                .forEach((partition, why) -> rejected.put(partition.topic(), why));
         List<String> allowed = request.topics().stream()
-                .filter(topic -> !refused.containsKey(topic))
+                .filter(topic -> !rejected.containsKey(topic))
                 .toList();
         return who.ask(new DeleteShareOffsets(request.group(), allowed))
-                .thenApply(result -> new DeleteShareOffsets.Result(both(refused, result.failures())));
+                .thenApply(result -> new DeleteShareOffsets.Result(both(rejected, result.failures())));
     }
 
     private static CompletableFuture<DescribeQueues.Result> queues(DescribeQueues request, Caller who) {
@@ -165,9 +165,9 @@ final class ShareRules {
                         result.lacksGroups()));
     }
 
-    private static <K> Map<K, Failure> both(Map<K, Failure> refused, Map<K, Failure> failed) {
+    private static <K> Map<K, Failure> both(Map<K, Failure> rejected, Map<K, Failure> failed) {
         Map<K, Failure> all = new HashMap<>(failed);
-        all.putAll(refused);
+        all.putAll(rejected);
         return all;
     }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.Semaphore;
  * Finds queues with unfinished records that no member is fetching, and reports them to their group coordinators. A stalled member keeps
  * sending heartbeats, so its session does not expire. {@link ProgressWatch} covers the queues that are not loaded.
  *
- * <p>Threading: one worker calls {@link #look}, which blocks. Each report gets a virtual thread.
+ * <p>Threading: one worker calls {@link #check}, which blocks. Each report gets a virtual thread.
  */
 final class StallReporter {
     static final Duration INTERVAL = Duration.ofMillis(500);
@@ -53,7 +53,7 @@ final class StallReporter {
         return latest.compareTo(half) > 0 ? latest : half;
     }
 
-    void look() throws InterruptedException {
+    void check() throws InterruptedException {
         reported.values().removeIf(services.clock()::isPast);
         Map<String, List<ShareState.Key>> byGroup = new LinkedHashMap<>();
         for (ShareQueue queue : queues.all()) {
@@ -73,7 +73,7 @@ final class StallReporter {
     /** Locked records count too, because they need a member as soon as their locks expire. */
     private static boolean isStalled(ShareQueue queue) {
         return queue.nanosUnused() >= timeout(queue.config()).toNanos()
-                && (queue.look(SharePartition::locked) > 0 || queue.nanosUntilWork() == 0)
+                && (queue.inspect(SharePartition::locked) > 0 || queue.nanosUntilWork() == 0)
                 && queue.isOpen();
     }
 

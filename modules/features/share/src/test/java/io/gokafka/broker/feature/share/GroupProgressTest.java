@@ -109,7 +109,7 @@ final class GroupProgressTest {
                 List.of(),
                 waits.isPresent());
         SharePartition.Moment now = Moments.at(second * 1000L, Moments.config(5, 100, Duration.ZERO, true), 100);
-        return progress.look(Map.of(PARTITION, Optional.of(state)), List.of(stats), now)
+        return progress.check(Map.of(PARTITION, Optional.of(state)), List.of(stats), now)
                 .contains(PARTITION);
     }
 }

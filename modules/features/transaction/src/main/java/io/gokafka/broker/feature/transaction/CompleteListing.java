@@ -42,15 +42,15 @@ final class CompleteListing {
     /**
      * Queries the leaders that the metadata names. Blocks.
      *
-     * @param oneTry how long to wait for each list
+     * @param attemptTimeout how long to wait for each list
      * @throws RequestException if a partition is not covered
      */
-    static CompleteListing ask(ClusterImage image, Peers peers, Duration oneTry) throws InterruptedException {
+    static CompleteListing ask(ClusterImage image, Peers peers, Duration attemptTimeout) throws InterruptedException {
         Map<Long, Listed> producers = new HashMap<>();
         for (Map.Entry<BrokerId, List<Led>> each : leaders(image).entrySet()) {
             BrokerId broker = each.getKey();
             checkLeads(broker, each.getValue(), peers);
-            ListTransactions.Result list = peers.ask(broker, new ListTransactions(), oneTry);
+            ListTransactions.Result list = peers.ask(broker, new ListTransactions(), attemptTimeout);
             checkLeads(broker, each.getValue(), peers);
             list.transactions().forEach(listed -> producers.put(listed.producerId(), new Listed(broker, listed)));
         }

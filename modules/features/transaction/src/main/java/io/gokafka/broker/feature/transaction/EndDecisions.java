@@ -91,12 +91,12 @@ final class EndDecisions {
     /**
      * Aborts an open transaction, and fences its producer by bumping the epoch.
      *
-     * @param mayGoOn whether the producer may obtain the new epoch, because no other instance has taken over
+     * @param mayResume whether the producer may obtain the new epoch, because no other instance has taken over
      */
-    static TransactionalProducer fence(TransactionalProducer producer, boolean mayGoOn, long now) {
+    static TransactionalProducer fence(TransactionalProducer producer, boolean mayResume, long now) {
         ProducerIdentity identity = producer.identity();
         ProducerIdentity next = new ProducerIdentity(identity.id(), (short) (identity.epoch() + 1));
         boolean canBeGiven = next.epoch() <= TransactionalProducer.LAST_EPOCH;
-        return producer.decided(false, next, mayGoOn && canBeGiven ? Optional.of(identity) : Optional.empty(), now);
+        return producer.decided(false, next, mayResume && canBeGiven ? Optional.of(identity) : Optional.empty(), now);
     }
 }

@@ -25,7 +25,7 @@ final class JoinQueue {
 
     private record Producer(String transactionalId, ProducerIdentity identity) {}
 
-    private record Waiting(JoinTransaction request, CompletableFuture<JoinTransaction.Result> answer) {}
+    private record Waiting(JoinTransaction request, CompletableFuture<JoinTransaction.Result> response) {}
 
     /**
      * Creates an empty queue.
@@ -44,20 +44,20 @@ final class JoinQueue {
             List<Waiting> queue = queues.get(producer);
             if (queue != null) {
                 queue.add(waiting);
-                return waiting.answer;
+                return waiting.response;
             }
             queues.put(producer, new ArrayList<>());
         }
         run(producer, List.of(waiting));
-        return waiting.answer;
+        return waiting.response;
     }
 
     private void run(Producer producer, List<Waiting> together) {
         var _ = join.apply(merge(producer, together)).whenComplete((result, fault) -> {
             if (fault != null) {
-                together.forEach(each -> each.answer.completeExceptionally(fault));
+                together.forEach(each -> each.response.completeExceptionally(fault));
             } else if (result.failures().isEmpty() || together.size() == 1) {
-                together.forEach(each -> each.answer.complete(result));
+                together.forEach(each -> each.response.complete(result));
             } else {
                 together.forEach(this::runAlone); // one rejected partition would fail all the others
             }
@@ -71,9 +71,9 @@ final class JoinQueue {
     private void runAlone(Waiting waiting) {
         var _ = join.apply(waiting.request).whenComplete((result, fault) -> {
             if (fault == null) {
-                waiting.answer.complete(result);
+                waiting.response.complete(result);
             } else {
-                waiting.answer.completeExceptionally(fault);
+                waiting.response.completeExceptionally(fault);
             }
         });
     }

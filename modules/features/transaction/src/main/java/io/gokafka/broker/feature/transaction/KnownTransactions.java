@@ -27,7 +27,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
 
     private static final System.Logger LOG = System.getLogger(KnownTransactions.class.getName());
 
-    private static final Duration ONE_TRY = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Supplier<ClusterImage> image;
     private final Peers peers;
@@ -41,7 +41,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
     @Override
     public Optional<Map<Long, Set<TopicPartition>>> of(Set<Long> producers) throws InterruptedException {
         try {
-            CompleteListing listing = CompleteListing.ask(image.get(), peers, ONE_TRY);
+            CompleteListing listing = CompleteListing.ask(image.get(), peers, ATTEMPT_TIMEOUT);
             Set<TopicPartition> ofFormerIds = committingUnderFormerIds(listing);
             Map<Long, Set<TopicPartition>> known = new HashMap<>();
             for (long producer : producers) {
@@ -60,7 +60,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
     public Optional<Map<Transaction, Fate>> fates(Map<Transaction, Set<TopicPartition>> transactions)
             throws InterruptedException {
         try {
-            CompleteListing listing = CompleteListing.ask(image.get(), peers, ONE_TRY);
+            CompleteListing listing = CompleteListing.ask(image.get(), peers, ATTEMPT_TIMEOUT);
             Set<TopicPartition> ofFormerIds = committingUnderFormerIds(listing);
             Map<Transaction, Fate> fates = new HashMap<>();
             for (var each : transactions.entrySet()) {
@@ -91,7 +91,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
                 true);
         long number;
         try {
-            number = peers.ask(listed.coordinator(), verify, ONE_TRY).number();
+            number = peers.ask(listed.coordinator(), verify, ATTEMPT_TIMEOUT).number();
         } catch (RequestException e) {
             return Fate.OPEN; // for example while a transaction is ending; the other producers are still checked
         }
@@ -127,7 +127,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
         return peers.ask(
                 listed.coordinator(),
                 new DescribeTransaction(listed.transaction().transactionalId()),
-                ONE_TRY);
+                ATTEMPT_TIMEOUT);
     }
 
     private static <T> Optional<T> unanswered(RequestException why) {

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 public final class MarkerDelivery implements MarkerSender.Carrier {
     /** A live broker responds within two seconds, even if some of its partitions have not written their markers. */
-    private static final Duration ONE_TRY = Duration.ofSeconds(3);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
 
     private final BrokerId self;
     private final LocalPartitions hosted;
@@ -63,7 +63,7 @@ public final class MarkerDelivery implements MarkerSender.Carrier {
         }
         BooleanSupplier leads = () ->
                 markers.stream().anyMatch(marker -> leader(marker.partition()).equals(Optional.of(broker)));
-        List<Optional<Failure>> failures = peers.askWhile(leads, broker, new WriteMarkers(markers), ONE_TRY)
+        List<Optional<Failure>> failures = peers.askWhile(leads, broker, new WriteMarkers(markers), ATTEMPT_TIMEOUT)
                 .failures();
         if (failures.size() != markers.size()) {
             throw new IllegalStateException("broker " + broker + " returned results for " + failures.size() + " of "

@@ -51,11 +51,11 @@ public final class MarkerSender {
     }
 
     /** The markers for one broker. Retries get their own lane, because a request only completes with its last marker. */
-    private record Lane(BrokerId broker, boolean isTrouble) {}
+    private record Lane(BrokerId broker, boolean isRetry) {}
 
     private final Carrier carrier;
     private final Map<Lane, Queue> queues = new ConcurrentHashMap<>();
-    private final Set<TopicPartition> troubled = ConcurrentHashMap.newKeySet();
+    private final Set<TopicPartition> retrying = ConcurrentHashMap.newKeySet();
 
     /** A partition's failed markers are retried together, since there may be one from each of thousands of producers. */
     private final Map<TopicPartition, List<Order>> pausing = new ConcurrentHashMap<>();
@@ -91,11 +91,11 @@ public final class MarkerSender {
     private void dispatch(Order order) {
         TopicPartition partition = order.marker.partition();
         if (!order.isWanted.getAsBoolean()) {
-            troubled.remove(partition);
+            retrying.remove(partition);
             return;
         }
         if (order.isGone.getAsBoolean()) {
-            troubled.remove(partition);
+            retrying.remove(partition);
             order.taken.complete(null);
             return;
         }
@@ -104,7 +104,7 @@ public final class MarkerSender {
             retry(order, "it has no leader");
             return;
         }
-        queues.computeIfAbsent(new Lane(leader.get(), troubled.contains(partition)), lane -> new Queue(lane.broker))
+        queues.computeIfAbsent(new Lane(leader.get(), retrying.contains(partition)), lane -> new Queue(lane.broker))
                 .add(order);
     }
 
@@ -138,11 +138,11 @@ public final class MarkerSender {
     private void settle(Order order, Throwable fault) {
         TopicPartition partition = order.marker.partition();
         if (fault == null) {
-            troubled.remove(partition);
+            retrying.remove(partition);
             order.taken.complete(null);
             return;
         }
-        troubled.add(partition);
+        retrying.add(partition);
         retry(order, String.valueOf(fault.getMessage()));
     }
 

@@ -30,10 +30,10 @@ final class MarkerTracker {
     private final Map<String, End> ends = new ConcurrentHashMap<>();
 
     /** The markers of one transaction, sent by the coordinator of one term. */
-    private record End(long number, long term, CompletableFuture<Void> told) {
+    private record End(long number, long term, CompletableFuture<Void> written) {
         /** Whether the other end needs no markers, because it is this one or was already sent. */
         boolean covers(End other) {
-            return number == other.number && (term == other.term || told.isDone());
+            return number == other.number && (term == other.term || written.isDone());
         }
     }
 
@@ -53,7 +53,7 @@ final class MarkerTracker {
      *
      * @return a future that completes once all are written, which may be never if another coordinator takes over
      */
-    CompletableFuture<Void> tell(TransactionalProducer producer) {
+    CompletableFuture<Void> sendMarkers(TransactionalProducer producer) {
         long term = leading.getAsLong();
         if (!producer.isEnding() || term == 0) {
             return CompletableFuture.completedFuture(null);
@@ -65,9 +65,9 @@ final class MarkerTracker {
             CompletableFuture<?>[] taken = producer.partitions().entrySet().stream()
                     .map(e -> send(producer, e.getKey(), e.getValue(), term))
                     .toArray(CompletableFuture<?>[]::new);
-            var _ = CompletableFuture.allOf(taken).thenRun(() -> begun.told.complete(null));
+            var _ = CompletableFuture.allOf(taken).thenRun(() -> begun.written.complete(null));
         }
-        return current.told;
+        return current.written;
     }
 
     /**
@@ -76,20 +76,20 @@ final class MarkerTracker {
      */
     CompletableFuture<Void> await(TransactionalProducer producer, long nanos) {
         return CompletableFuture.anyOf(
-                        tell(producer),
+                        sendMarkers(producer),
                         new CompletableFuture<Void>().completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS))
                 .thenAccept(_ -> {});
     }
 
     /** The producer's effective state. A transaction whose markers are all written has ended, even if that is not stored yet. */
     TransactionalProducer seen(TransactionalProducer producer) {
-        return isTold(producer) ? producer.ended() : producer;
+        return areMarkersWritten(producer) ? producer.ended() : producer;
     }
 
     /** Whether all markers are written. */
-    boolean isTold(TransactionalProducer producer) {
+    boolean areMarkersWritten(TransactionalProducer producer) {
         End end = producer.isEnding() ? ends.get(producer.transactionalId()) : null;
-        return end != null && end.number == producer.number() && end.told.isDone();
+        return end != null && end.number == producer.number() && end.written.isDone();
     }
 
     /** Forgets transactions that are stored as complete, or have been superseded. */

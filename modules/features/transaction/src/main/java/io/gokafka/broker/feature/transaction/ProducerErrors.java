@@ -41,7 +41,7 @@ final class ProducerErrors {
                         + "' is still completing; try again");
     }
 
-    static RequestException invalidState(TransactionalProducer producer, String refused) {
+    static RequestException invalidState(TransactionalProducer producer, String rejected) {
         String last = switch (producer.state()) {
             case EMPTY -> "it has not started a transaction";
             case ONGOING -> "the partition is not part of its open transaction";
@@ -50,6 +50,6 @@ final class ProducerErrors {
         };
         return new RequestException(
                 ErrorCode.INVALID_TRANSACTION_STATE,
-                "producer '" + Printable.text(producer.transactionalId()) + "' cannot " + refused + ": " + last);
+                "producer '" + Printable.text(producer.transactionalId()) + "' cannot " + rejected + ": " + last);
     }
 }

@@ -18,14 +18,14 @@ import java.util.function.Supplier;
  *
  * <p>Threading: thread-safe.
  *
- * @param ends the unstored state of transactions
+ * @param tracker the unstored state of transactions
  * @param maxIds the maximum number of producers in the partition
  * @param client the caller
  */
-record ProducerWriter(Decider<TransactionsState> decider, MarkerTracker ends, int maxIds, RequestContext client) {
+record ProducerWriter(Decider<TransactionsState> decider, MarkerTracker tracker, int maxIds, RequestContext client) {
     /** The writer for a request that may add a transactional ID. */
-    ProducerWriter askedBy(RequestContext caller) {
-        return new ProducerWriter(decider, ends, maxIds, caller);
+    ProducerWriter forClient(RequestContext caller) {
+        return new ProducerWriter(decider, tracker, maxIds, caller);
     }
 
     /** A decision about one producer. It must have no side effects, because it may run more than once. */
@@ -46,20 +46,20 @@ record ProducerWriter(Decider<TransactionsState> decider, MarkerTracker ends, in
     private <T> CompletableFuture<T> decide(
             String id, Rule<T> rule, Supplier<CompletableFuture<Long>> newId, OptionalLong freshId) {
         return decider.decide(id, state -> {
-            Step<T> step = rule.decide(state.producer(id).map(ends::seen), freshId);
-            if (step.answer().isEmpty()) {
+            Step<T> step = rule.decide(state.producer(id).map(tracker::seen), freshId);
+            if (step.response().isEmpty()) {
                 Supplier<CompletableFuture<T>> again =
                         () -> newId.get().thenCompose(fresh -> decide(id, rule, newId, OptionalLong.of(fresh)));
                 return CoordinatorResult.deferred(List.of(), again).unconfirmed(); // the next decision is confirmed
             }
-            T answer = step.answer().get();
+            T response = step.response().get();
             return step.change()
-                    .map(changed -> store(state, changed, answer))
-                    .orElseGet(() -> CoordinatorResult.unchanged(answer));
+                    .map(changed -> store(state, changed, response))
+                    .orElseGet(() -> CoordinatorResult.unchanged(response));
         });
     }
 
-    private <T> CoordinatorResult<T> store(TransactionsState state, TransactionalProducer changed, T answer) {
+    private <T> CoordinatorResult<T> store(TransactionsState state, TransactionalProducer changed, T response) {
         if (state.producer(changed.transactionalId()).isEmpty()
                 && !state.memory()
                         .hasRoomForKey(
@@ -72,8 +72,8 @@ record ProducerWriter(Decider<TransactionsState> decider, MarkerTracker ends, in
         }
         checkMemory(state, changed);
         return CoordinatorResult.deferred(List.of(ProducerCodec.encode(changed)), () -> {
-            var _ = ends.tell(changed); // the outcome is committed by now
-            return CompletableFuture.completedFuture(answer);
+            var _ = tracker.sendMarkers(changed); // the outcome is committed by now
+            return CompletableFuture.completedFuture(response);
         });
     }
 

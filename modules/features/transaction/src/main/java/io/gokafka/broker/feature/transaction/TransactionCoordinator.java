@@ -46,7 +46,7 @@ public final class TransactionCoordinator implements Coordinator {
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
     private final LongPredicate isFromBeforeRecovery;
-    private final MarkerTracker ends;
+    private final MarkerTracker tracker;
     private final ProducerWriter writer;
     private final JoinDecisions joining;
     private final JoinQueue joins = new JoinQueue(this::decide);
@@ -66,10 +66,10 @@ public final class TransactionCoordinator implements Coordinator {
         this.settings = services.settings();
         this.clock = services.clock();
         this.isFromBeforeRecovery = services.isFromBeforeRecovery();
-        this.ends = new MarkerTracker(services.markers(), services.topics(), leading);
-        this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds(), RequestContext.LOCAL);
+        this.tracker = new MarkerTracker(services.markers(), services.topics(), leading);
+        this.writer = new ProducerWriter(new Decider<>(operations), tracker, settings.maxIds(), RequestContext.LOCAL);
         this.joining = new JoinDecisions(services.topics());
-        this.upkeep = new TransactionMaintenance(operations, ends, settings, clock, leading);
+        this.upkeep = new TransactionMaintenance(operations, tracker, settings, clock, leading);
     }
 
     /**
@@ -83,7 +83,7 @@ public final class TransactionCoordinator implements Coordinator {
             RequestChecks.check(request, settings.maxTimeout());
             return retryWhileBusy(
                             request.id(),
-                            () -> writer.askedBy(caller)
+                            () -> writer.forClient(caller)
                                     .decide(
                                             request.id(),
                                             (producer, fresh) -> InitDecisions.decide(
@@ -136,7 +136,7 @@ public final class TransactionCoordinator implements Coordinator {
                 ? operations.readConfirmed(this::commits).whenComplete((_, _) -> hold.end(request.id()))
                 : hold.begin(request.id())
                         .thenCompose(_ -> operations.readConfirmed(this::afterMarkers))
-                        .thenCompose(answer -> answer));
+                        .thenCompose(response -> response));
     }
 
     private HoldCommits.Result commits(TransactionsState state) {
@@ -149,10 +149,10 @@ public final class TransactionCoordinator implements Coordinator {
                 .filter(producer -> producer.state() == TransactionState.COMMITTING)
                 .toList();
         return CompletableFuture.allOf(committing.stream()
-                        .map(producer -> ends.await(producer, CommitHold.MAX_HOLD.toNanos()))
+                        .map(producer -> tracker.await(producer, CommitHold.MAX_HOLD.toNanos()))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> {
-                    if (commits.term() == 0 || !committing.stream().allMatch(ends::isTold)) {
+                    if (commits.term() == 0 || !committing.stream().allMatch(tracker::areMarkersWritten)) {
                         throw new RequestException(
                                 ErrorCode.UNAVAILABLE,
                                 "a partition has not yet accepted the marker of a committed transaction");
@@ -164,7 +164,7 @@ public final class TransactionCoordinator implements Coordinator {
     /** Describes a producer and its last transaction. */
     public CompletableFuture<DescribeTransaction.Result> describe(DescribeTransaction request) {
         return ERRORS.translate(() -> operations.readConfirmed(state -> state.producer(request.transactionalId())
-                .map(ends::seen)
+                .map(tracker::seen)
                 .map(TransactionCoordinator::describe)
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_TRANSACTIONAL_ID,
@@ -176,7 +176,7 @@ public final class TransactionCoordinator implements Coordinator {
      */
     public CompletableFuture<List<ListTransactions.Transaction>> list() {
         return ERRORS.translate(() -> operations.readConfirmed(state -> state.producers().stream()
-                .map(ends::seen)
+                .map(tracker::seen)
                 .map(p -> new ListTransactions.Transaction(
                         p.transactionalId(), p.identity().id(), p.state(), p.openSince()))
                 .toList()));
@@ -222,7 +222,7 @@ public final class TransactionCoordinator implements Coordinator {
 
     private CompletableFuture<Void> awaitEnd(String id, long nanos) {
         return operations
-                .readUnconfirmed(state -> state.producer(id).map(producer -> ends.await(producer, nanos)))
+                .readUnconfirmed(state -> state.producer(id).map(producer -> tracker.await(producer, nanos)))
                 .thenCompose(end -> end.orElseGet(() -> CompletableFuture.completedFuture(null)));
     }
 

@@ -34,7 +34,7 @@ final class TransactionMaintenance {
     private static final int MAX_EXPIRED = 1_000;
 
     private final StateOperations<TransactionsState> operations;
-    private final MarkerTracker ends;
+    private final MarkerTracker tracker;
     private final TransactionSettings settings;
     private final CoordinatorClock clock;
     private final LongSupplier leading;
@@ -48,12 +48,12 @@ final class TransactionMaintenance {
 
     TransactionMaintenance(
             StateOperations<TransactionsState> operations,
-            MarkerTracker ends,
+            MarkerTracker tracker,
             TransactionSettings settings,
             CoordinatorClock clock,
             LongSupplier leading) {
         this.operations = operations;
-        this.ends = ends;
+        this.tracker = tracker;
         this.settings = settings;
         this.clock = clock;
         this.leading = leading;
@@ -68,7 +68,7 @@ final class TransactionMaintenance {
 
     private CompletableFuture<Void> findAndChange() {
         return operations
-                .readUnconfirmed(this::look)
+                .readUnconfirmed(this::dueChanges)
                 .thenCompose(changes -> CompletableFuture.allOf(changes.stream()
                         .map(change -> operations.decide(change.producer.transactionalId(), change::decide))
                         .toArray(CompletableFuture<?>[]::new)));
@@ -99,7 +99,7 @@ final class TransactionMaintenance {
     }
 
     /** Call on the state's thread. */
-    private List<Change> look(TransactionsState state) {
+    private List<Change> dueChanges(TransactionsState state) {
         if (term != leading.getAsLong()) {
             term = leading.getAsLong();
             deadlines.clear();
@@ -116,8 +116,8 @@ final class TransactionMaintenance {
                             Long.toString(producer.timeoutMillis()));
                     changes.add(new Change(producer, Optional.of(EndDecisions.fence(producer, true, now))));
                 }
-            } else if (!ends.isTold(producer)) {
-                var _ = ends.tell(producer);
+            } else if (!tracker.areMarkersWritten(producer)) {
+                var _ = tracker.sendMarkers(producer);
             } else if (Math.abs(now - producer.lastUse()) >= STORED_AFTER.toMillis()) {
                 changes.add(new Change(producer, Optional.of(producer.ended())));
             }
@@ -127,7 +127,7 @@ final class TransactionMaintenance {
                 .removeIf(id -> state.producer(id)
                         .filter(p -> p.state() == TransactionState.ONGOING)
                         .isEmpty());
-        ends.forgetStored(state);
+        tracker.forgetStored(state);
         expire(state, changes);
         return changes;
     }

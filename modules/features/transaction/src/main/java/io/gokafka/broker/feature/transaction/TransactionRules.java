@@ -57,14 +57,14 @@ final class TransactionRules {
     /** Partitions are added atomically. */
     private static CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, Caller who) {
         request.group().ifPresent(group -> who.needs(Right.group(Operation.READ, group)));
-        Map<TopicPartition, Failure> refused = who.check(Operation.WRITE, request.partitions());
-        if (refused.isEmpty()) {
+        Map<TopicPartition, Failure> rejected = who.check(Operation.WRITE, request.partitions());
+        if (rejected.isEmpty()) {
             return who.ask(request);
         }
         if (request.verifyOnly()) { // a partition without a failure would count as verified
-            throw refused.values().iterator().next().toException();
+            throw rejected.values().iterator().next().toException();
         }
-        return CompletableFuture.completedFuture(new JoinTransaction.Result(0, refused));
+        return CompletableFuture.completedFuture(new JoinTransaction.Result(0, rejected));
     }
 
     private static CompletableFuture<DescribeTransaction.Result> describe(DescribeTransaction request, Caller who) {

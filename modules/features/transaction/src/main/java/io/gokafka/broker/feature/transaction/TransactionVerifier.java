@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutionException;
  */
 public final class TransactionVerifier implements TransactionCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration ONE_TRY = Duration.ofSeconds(5);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final BrokerId self;
@@ -48,13 +48,13 @@ public final class TransactionVerifier implements TransactionCheck {
         JoinTransaction request = new JoinTransaction(
                 transaction.transactionalId(), producer, List.of(partition), Optional.empty(), !transaction.joins());
         Optional<TransactionCoordinator> here = coordinators.find(transaction.transactionalId());
-        CompletableFuture<JoinTransaction.Result> answer = here.isEmpty()
+        CompletableFuture<JoinTransaction.Result> response = here.isEmpty()
                 ? search(request)
                 : here.get()
                         .join(request)
-                        .exceptionallyCompose(
-                                fault -> isMisled(fault) ? search(request) : CompletableFuture.failedFuture(fault));
-        return answer.thenApply(result -> numberOf(result, partition));
+                        .exceptionallyCompose(fault ->
+                                isWrongCoordinator(fault) ? search(request) : CompletableFuture.failedFuture(fault));
+        return response.thenApply(result -> numberOf(result, partition));
     }
 
     private static long numberOf(JoinTransaction.Result result, TopicPartition partition) {
@@ -70,15 +70,15 @@ public final class TransactionVerifier implements TransactionCheck {
     }
 
     private CompletableFuture<JoinTransaction.Result> search(JoinTransaction request) {
-        CompletableFuture<JoinTransaction.Result> answer = new CompletableFuture<>();
+        CompletableFuture<JoinTransaction.Result> response = new CompletableFuture<>();
         Thread.ofVirtual().name("transaction-check").start(() -> {
             try {
-                answer.complete(ask(request));
+                response.complete(ask(request));
             } catch (InterruptedException | RuntimeException e) {
-                answer.completeExceptionally(e);
+                response.completeExceptionally(e);
             }
         });
-        return answer;
+        return response;
     }
 
     private JoinTransaction.Result ask(JoinTransaction request) throws InterruptedException {
@@ -87,7 +87,7 @@ public final class TransactionVerifier implements TransactionCheck {
             try {
                 return askOnce(request);
             } catch (RequestException e) {
-                if (!isMisled(e)) {
+                if (!isWrongCoordinator(e)) {
                     throw e;
                 }
                 if (deadline.passed()) {
@@ -107,8 +107,8 @@ public final class TransactionVerifier implements TransactionCheck {
             try {
                 return here.get().join(request).get();
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof RequestException refused
-                        ? refused
+                throw e.getCause() instanceof RequestException rejected
+                        ? rejected
                         : new CompletionException(e.getCause());
             }
         }
@@ -120,13 +120,13 @@ public final class TransactionVerifier implements TransactionCheck {
                 () -> coordinators.leaderOf(request.transactionalId()).equals(Optional.of(broker)),
                 broker,
                 request,
-                ONE_TRY);
+                ATTEMPT_TIMEOUT);
     }
 
     /** Whether the queried broker is unreachable or is not the coordinator. */
-    private static boolean isMisled(Throwable fault) {
-        return CoordinatorErrors.cause(fault) instanceof RequestException refused
-                && switch (refused.code()) {
+    private static boolean isWrongCoordinator(Throwable fault) {
+        return CoordinatorErrors.cause(fault) instanceof RequestException rejected
+                && switch (rejected.code()) {
                     case NOT_COORDINATOR, NO_LEADER, NOT_LEADER, UNAVAILABLE -> true;
                     default -> false;
                 };

@@ -63,7 +63,7 @@ final class DecisionsTest {
     private static String outcome(TransactionalProducer stored, Decision decision) {
         try {
             Step<?> step = decision.make(Optional.of(stored));
-            assertTrue(step.answer().isPresent());
+            assertTrue(step.response().isPresent());
             return step.change()
                     .map(p -> p.state() + " " + p.identity().epoch())
                     .orElse("same");
@@ -146,7 +146,7 @@ final class DecisionsTest {
         TransactionalProducer gone = change(InitDecisions.decide(Optional.of(stored), same, NO_ID, NOW));
         assertEquals(
                 Optional.of(Optional.of(gone.identity())),
-                InitDecisions.decide(Optional.of(gone), same, NO_ID, NOW).answer());
+                InitDecisions.decide(Optional.of(gone), same, NO_ID, NOW).response());
     }
 
     /** The partitions may know a later epoch of the old id, and would fence the producer. */
@@ -180,7 +180,7 @@ final class DecisionsTest {
         assertEquals(identity(Short.MAX_VALUE), ended.inMarkers());
         assertEquals(
                 Optional.of(new EndTransaction.Result(ended.identity())),
-                EndDecisions.decide(Optional.of(ended), commit, NO_ID, NOW).answer(),
+                EndDecisions.decide(Optional.of(ended), commit, NO_ID, NOW).response(),
                 "a repetition");
 
         TransactionalProducer next =

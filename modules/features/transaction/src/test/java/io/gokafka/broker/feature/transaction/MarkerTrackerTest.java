@@ -37,7 +37,7 @@ final class MarkerTrackerTest {
         for (int i = 0; i < 20; i++) {
             Await.result(ends.await(ending, 1_000_000));
         }
-        CompletableFuture<Void> told = ends.tell(ending);
+        CompletableFuture<Void> told = ends.sendMarkers(ending);
         assertFalse(told.isDone());
         assertTrue(told.getNumberOfDependents() < 5, told::toString);
     }

@@ -36,7 +36,7 @@ enum RecordPart {
         return record.lastHeader(header);
     }
 
-    SchemaRequirements.Requirement of(SchemaRequirements demands) {
-        return this == KEY ? demands.key() : demands.value();
+    SchemaRequirements.Requirement of(SchemaRequirements requirements) {
+        return this == KEY ? requirements.key() : requirements.value();
     }
 }

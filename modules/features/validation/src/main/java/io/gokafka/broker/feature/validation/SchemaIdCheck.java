@@ -42,20 +42,20 @@ final class SchemaIdCheck implements AppendCheck {
 
     @Override
     public void check(TopicPartition partition, TopicConfig config, RecordBatch batch, Duration timeout) {
-        SchemaRequirements demands = SchemaSettings.demands(config);
-        if (demands.isAnyOn()) {
-            check(partition.topic(), demands, batch, timeout);
+        SchemaRequirements requirements = SchemaSettings.requirements(config);
+        if (requirements.isAnyEnabled()) {
+            check(partition.topic(), requirements, batch, timeout);
         }
     }
 
-    void check(String topic, SchemaRequirements demands, RecordBatch batch, Duration timeout) {
+    void check(String topic, SchemaRequirements requirements, RecordBatch batch, Duration timeout) {
         List<RecordPart> parts = new ArrayList<>(2);
         for (RecordPart part : RecordPart.values()) {
-            if (part.of(demands).isOn()) {
+            if (part.of(requirements).isOn()) {
                 parts.add(part);
             }
         }
-        new Run(topic, demands, new UsedSchemas(batch, parts, Set.of()), timeout).checkAll();
+        new Run(topic, requirements, new UsedSchemas(batch, parts, Set.of()), timeout).checkAll();
     }
 
     private interface Lookup {
@@ -65,13 +65,13 @@ final class SchemaIdCheck implements AppendCheck {
     /** The check of one batch. */
     private final class Run {
         private final String topic;
-        private final SchemaRequirements demands;
+        private final SchemaRequirements requirements;
         private final Deadline deadline;
         private UsedSchemas used;
 
-        Run(String topic, SchemaRequirements demands, UsedSchemas used, Duration timeout) {
+        Run(String topic, SchemaRequirements requirements, UsedSchemas used, Duration timeout) {
             this.topic = topic;
-            this.demands = demands;
+            this.requirements = requirements;
             this.used = used;
             this.deadline = Deadline.in(timeout);
         }
@@ -80,7 +80,7 @@ final class SchemaIdCheck implements AppendCheck {
             Set<Use> uses = used.all();
             for (Use use : uses) {
                 if (use.schema().equals(UsedSchemas.NO_ID)) {
-                    throw refusal(
+                    throw rejection(
                             use,
                             "it does not start with a zero magic byte and a schema ID, and no header identifies its schema. Produce it with a schema registry serializer, or with 'gokafka produce --"
                                     + use.part().word() + "-schema'");
@@ -114,7 +114,7 @@ final class SchemaIdCheck implements AppendCheck {
             if (isIn(schema(use), subject) || isIn(ask(use, registry::confirm), subject)) {
                 return;
             }
-            throw refusal(
+            throw rejection(
                     use,
                     "schema " + use.schema() + " is not registered under subject '" + Printable.text(subject) + "' ("
                             + strategy(use).text() + "), or that version was deleted. Register the schema under that"
@@ -131,12 +131,12 @@ final class SchemaIdCheck implements AppendCheck {
         }
 
         private Strategy strategy(Use use) {
-            return use.part().of(demands).strategy();
+            return use.part().of(requirements).strategy();
         }
 
         private String recordName(Use use) {
             return names.of(schema(use), use.message())
-                    .orElseThrow(() -> refusal(
+                    .orElseThrow(() -> rejection(
                             use,
                             strategy(use).text()
                                     + " requires an Avro record name, a Protobuf message name or a JSON Schema title, but schema "
@@ -147,21 +147,21 @@ final class SchemaIdCheck implements AppendCheck {
             return registry.known(use.schema()).orElseGet(() -> ask(use, registry::find));
         }
 
-        private DescribeSchema.Result ask(Use use, Lookup lookUp) {
+        private DescribeSchema.Result ask(Use use, Lookup lookup) {
             if (deadline.passed()) {
-                throw noAnswer("the request timed out");
+                throw noResponse("the request timed out");
             }
-            Optional<DescribeSchema.Result> answer;
+            Optional<DescribeSchema.Result> response;
             try {
-                answer = lookUp.of(use.schema());
+                response = lookup.of(use.schema());
             } catch (RequestException e) {
-                throw noAnswer(String.valueOf(e.getMessage()));
+                throw noResponse(String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw noAnswer("the request was interrupted");
+                throw noResponse("the request was interrupted");
             }
-            return answer.orElseThrow(
-                    () -> refusal(
+            return response.orElseThrow(
+                    () -> rejection(
                             use,
                             "this cluster's registry has no schema " + use.schema()
                                     + ". Point the producer's schema.registry.url at this cluster, or run 'gokafka schemas import'"));
@@ -171,14 +171,14 @@ final class SchemaIdCheck implements AppendCheck {
          * The registry's own error codes would mislead a producer into thinking that its batch may have been written, or that the leader
          * has moved.
          */
-        private RequestException noAnswer(String why) {
+        private RequestException noResponse(String why) {
             return new RequestException(
                     ErrorCode.OVERLOADED,
                     "topic '" + topic + "' requires schema IDs, but the schema registry did not respond (" + why
                             + "); nothing was written, so try again");
         }
 
-        private RequestException refusal(Use use, String why) {
+        private RequestException rejection(Use use, String why) {
             List<Integer> records = used.recordsWith(use);
             String word = use.part().word();
             String message = "topic '" + topic + "' rejected the " + word + " of " + named(records) + " (confluent."

@@ -33,7 +33,7 @@ record SchemaRequirements(Requirement key, Requirement value) {
     record Requirement(boolean isOn, Strategy strategy) {}
 
     /** Whether records have to be checked. */
-    boolean isAnyOn() {
+    boolean isAnyEnabled() {
         return key.isOn() || value.isOn();
     }
 }

@@ -87,7 +87,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
         return SYNONYMS.stream().map(pair -> pair.setting().name()).toList();
     }
 
-    static SchemaRequirements demands(TopicConfig config) {
+    static SchemaRequirements requirements(TopicConfig config) {
         return new SchemaRequirements(demand(RecordPart.KEY, config), demand(RecordPart.VALUE, config));
     }
 

@@ -24,7 +24,7 @@ public final class ValidationPart implements MetadataPart {
                 configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip());
         if (takesDeadLetters
                 && config.cleanup().compacts()
-                && SchemaSettings.demands(config).isAnyOn()) {
+                && SchemaSettings.requirements(config).isAnyEnabled()) {
             throw new RequestException(
                     ErrorCode.INVALID_CONFIG,
                     "a compacted topic that requires schema IDs cannot accept dead letters; set cleanup.policy=delete, disable validation, or remove "

@@ -37,7 +37,7 @@ final class SchemaSettingsTest {
                 new SchemaRequirements(
                         new SchemaRequirements.Requirement(true, SchemaRequirements.Strategy.RECORD_NAME),
                         new SchemaRequirements.Requirement(false, SchemaRequirements.Strategy.TOPIC_RECORD_NAME)),
-                SchemaSettings.demands(DynamicSettings.USUAL_TOPIC.with(set)));
+                SchemaSettings.requirements(DynamicSettings.USUAL_TOPIC.with(set)));
     }
 
     @Test

@@ -37,11 +37,11 @@ public final class Assignors {
             return Assignor.assign(wanted, partitionCounts, previous);
         }
         SortedMap<String, String> instances = new TreeMap<>();
-        members.forEach((id, member) -> member.who().instanceId().ifPresent(name -> instances.put(id, name)));
+        members.forEach((id, member) -> member.identity().instanceId().ifPresent(name -> instances.put(id, name)));
         return RangeAssignor.assign(wanted, instances, partitionCounts, previous);
     }
 
     private static boolean wants(Member member, String assignor) {
-        return member.wants().assignor().filter(assignor::equals).isPresent();
+        return member.subscription().assignor().filter(assignor::equals).isPresent();
     }
 }

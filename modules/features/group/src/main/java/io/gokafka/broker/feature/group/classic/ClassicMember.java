@@ -45,7 +45,7 @@ public record ClassicMember(
     }
 
     /** Whether the member has the same protocols, in the same order and with the same metadata. */
-    boolean canTheSame(List<JoinGroup.Protocol> others) {
+    boolean hasSameProtocols(List<JoinGroup.Protocol> others) {
         if (protocols.size() != others.size()) {
             return false;
         }

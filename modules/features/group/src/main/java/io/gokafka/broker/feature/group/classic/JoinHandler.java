@@ -66,7 +66,7 @@ final class JoinHandler {
             return add(request.memberId());
         }
         LiveMember member = roster.checked(request.memberId(), request.instanceId());
-        boolean same = member.about().canTheSame(request.protocols());
+        boolean same = member.about().hasSameProtocols(request.protocols());
         return switch (group.phase()) {
             case Phase.Empty e -> throw ClassicGroupErrors.unknownMember(group.name(), member.id);
             // The response may have been lost, and the generation is unchanged.
@@ -79,7 +79,7 @@ final class JoinHandler {
 
     private CompletableFuture<JoinGroup.Result> present(LiveMember member) {
         member.renewSession(group.rules().times());
-        return CompletableFuture.completedFuture(group.answer(member, false));
+        return CompletableFuture.completedFuture(group.response(member, false));
     }
 
     private CompletableFuture<JoinGroup.Result> again(LiveMember member, String why) {
@@ -100,9 +100,9 @@ final class JoinHandler {
     }
 
     private CompletableFuture<JoinGroup.Result> waitFor(LiveMember member, String why) {
-        CompletableFuture<JoinGroup.Result> answer = member.waitForGeneration(group.name());
+        CompletableFuture<JoinGroup.Result> response = member.waitForGeneration(group.name());
         group.rebalance(why);
-        return answer;
+        return response;
     }
 
     /** Replaces a static member that has restarted. Unless something else has changed, it resumes without a rebalance (KIP-345). */
@@ -116,7 +116,7 @@ final class JoinHandler {
         boolean sameProtocol = group.protocol().equals(Optional.of(Protocols.choose(roster.abouts())));
         if (group.phase() instanceof Phase.Stable && sameProtocol) {
             group.store(new PendingWrite.Change(group.toGeneration()));
-            return CompletableFuture.completedFuture(group.answer(successor, true));
+            return CompletableFuture.completedFuture(group.response(successor, true));
         }
         // The leader may be assigning to the old member ID, so it must start over.
         return waitFor(successor, "a static member restarted");

@@ -192,7 +192,7 @@ public final class LiveGroup {
 
     /** Ends the initial delay, or extends it if more members have joined meanwhile. */
     void endGathering(Phase.Gathering wait) {
-        if (!wait.moreCame() || wait.left().isZero()) {
+        if (!wait.moreJoined() || wait.left().isZero()) {
             beginGeneration();
             return;
         }
@@ -224,12 +224,12 @@ public final class LiveGroup {
             generation++;
             protocol = Optional.of(Protocols.choose(roster.abouts()));
             phase = new Phase.Completing(rules.times().in(roster.rebalanceTimeout()));
-            List.copyOf(roster.members()).forEach(m -> m.joined(answer(m, false), rules.times()));
+            List.copyOf(roster.members()).forEach(m -> m.joined(response(m, false), rules.times()));
         }
     }
 
     /** The join response for a member of the current generation. */
-    JoinGroup.Joined answer(LiveMember member, boolean skipAssignment) {
+    JoinGroup.Joined response(LiveMember member, boolean skipAssignment) {
         String chosen = protocol.orElse("");
         boolean leads = roster.isLeader(member);
         List<JoinGroup.Member> all = !leads

@@ -100,24 +100,24 @@ final class LiveMember {
     }
 
     /** Completes the member's join. */
-    void joined(JoinGroup.Joined answer, ClassicClock times) {
+    void joined(JoinGroup.Joined response, ClassicClock times) {
         CompletableFuture<JoinGroup.Result> waiting = joining;
         joining = null;
         if (waiting != null) {
             isNew = false;
             owesSync = true;
             renewSession(times);
-            waiting.complete(answer);
+            waiting.complete(response);
         }
     }
 
     /** Completes the member's sync. */
-    void synced(SyncGroup.Result answer, ClassicClock times) {
+    void synced(SyncGroup.Result response, ClassicClock times) {
         CompletableFuture<SyncGroup.Result> waiting = syncing;
         syncing = null;
         if (waiting != null) {
             renewSession(times);
-            waiting.complete(answer);
+            waiting.complete(response);
         }
     }
 

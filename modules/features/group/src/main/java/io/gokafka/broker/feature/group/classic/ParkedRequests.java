@@ -17,13 +17,13 @@ public final class ParkedRequests {
     private final AtomicLong next = new AtomicLong();
 
     /** Tracks a response until it completes. */
-    public <T> CompletableFuture<T> add(CompletableFuture<T> answer) {
-        if (!answer.isDone()) {
+    public <T> CompletableFuture<T> add(CompletableFuture<T> response) {
+        if (!response.isDone()) {
             long number = next.getAndIncrement();
-            waiting.put(number, answer);
-            var _ = answer.whenComplete((result, failure) -> waiting.remove(number));
+            waiting.put(number, response);
+            var _ = response.whenComplete((result, failure) -> waiting.remove(number));
         }
-        return answer;
+        return response;
     }
 
     /** The number of parked requests. */
@@ -33,6 +33,6 @@ public final class ParkedRequests {
 
     /** Fails all parked requests. */
     public void failAll(RequestException why) {
-        waiting.values().forEach(answer -> answer.completeExceptionally(why));
+        waiting.values().forEach(response -> response.completeExceptionally(why));
     }
 }

@@ -14,9 +14,9 @@ sealed interface Phase {
      * @param until when it proceeds, unless more have joined
      * @param delay the length of this wait
      * @param left the maximum remaining delay after this wait
-     * @param moreCame whether a member has joined during this wait
+     * @param moreJoined whether a member has joined during this wait
      */
-    record Gathering(long until, Duration delay, Duration left, boolean moreCame) implements Phase {}
+    record Gathering(long until, Duration delay, Duration left, boolean moreJoined) implements Phase {}
 
     /**
      * The members must rejoin.

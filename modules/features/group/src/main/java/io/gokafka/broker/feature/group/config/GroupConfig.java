@@ -78,7 +78,7 @@ public enum GroupConfig {
     }
 
     /** The value for groups without an override. */
-    public String usual(ConsumerTimes times) {
+    public String defaultValue(ConsumerTimes times) {
         return switch (this) {
             case CONSUMER_ASSIGNMENT_INTERVAL -> "1000";
             case CONSUMER_ASSIGNOR_OFFLOAD -> "true";

@@ -15,7 +15,7 @@ public record HeartbeatTimes(GroupOverrides overrides, GroupSettings settings) {
     private static final Duration ROUND = Duration.ofMillis(500);
 
     /** Caps a large group at 1,000 heartbeats per second, so that it does not monopolize its coordinator. */
-    private static final Duration A_MEMBER = Duration.ofMillis(1);
+    private static final Duration INTERVAL_PER_MEMBER = Duration.ofMillis(1);
 
     public Duration sessionTimeout(String group) {
         return GroupConfig.session(overrides.configsOf(group)).orElse(settings.sessionTimeout());
@@ -29,7 +29,7 @@ public record HeartbeatTimes(GroupOverrides overrides, GroupSettings settings) {
     public Duration rebalanceInterval(Group group) {
         Duration usual = heartbeatInterval(group.name());
         Duration soon = shorter(usual.dividedBy(4), ROUND);
-        Duration bearable = A_MEMBER.multipliedBy(group.members().size());
+        Duration bearable = INTERVAL_PER_MEMBER.multipliedBy(group.members().size());
         return shorter(usual, soon.compareTo(bearable) > 0 ? soon : bearable);
     }
 

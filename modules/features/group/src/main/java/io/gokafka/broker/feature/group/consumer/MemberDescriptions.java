@@ -22,8 +22,8 @@ public final class MemberDescriptions {
     }
 
     public static Duration rebalanceTimeout(Duration wished) {
-        Duration most = GroupSettings.MAX_REBALANCE_TIMEOUT;
-        return wished.compareTo(most) <= 0 ? wished : most;
+        Duration max = GroupSettings.MAX_REBALANCE_TIMEOUT;
+        return wished.compareTo(max) <= 0 ? wished : max;
     }
 
     /** Applies a request, which only carries the changed fields, to a subscription. */

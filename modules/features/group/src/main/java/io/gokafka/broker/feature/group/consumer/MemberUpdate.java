@@ -63,7 +63,7 @@ public record MemberUpdate(String id, Member member, Optional<Member> before, Op
     }
 
     private Rebalance rebalance(Group group, Topics topics, long now) {
-        boolean wantsTheSame = before.isPresent() && before.get().wants().equals(member.wants());
+        boolean wantsTheSame = before.isPresent() && before.get().subscription().equals(member.subscription());
         if (wantsTheSame && replaces.isEmpty()) {
             return Rebalance.none(group); // the common case, which must be cheap even in a large group
         }
@@ -75,7 +75,7 @@ public record MemberUpdate(String id, Member member, Optional<Member> before, Op
         TreeMap<String, Member> members = new TreeMap<>(group.members());
         replaces.ifPresent(members::remove);
         members.put(id, member);
-        boolean sameTopics = before.isPresent() && before.get().wants().hasSameTopics(member.wants());
+        boolean sameTopics = before.isPresent() && before.get().subscription().hasSameTopics(member.subscription());
         boolean sameAssignor = Assignors.preferredBy(members.values())
                 .equals(Assignors.preferredBy(group.members().values()));
         return sameTopics && sameAssignor

@@ -149,7 +149,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         Duration timeout = MemberDescriptions.rebalanceTimeout(request.rebalanceTimeout());
         Subscription wants = MemberDescriptions.changed(Subscription.to(List.of()), request);
         Member introduced = Member.joining(who, timeout, wants);
-        MemberUpdate entrant = StaticMembers.entrant(group, id, introduced);
+        MemberUpdate entrant = StaticMembers.update(group, id, introduced);
         if (entrant.before().isEmpty()) {
             checkRoom(group);
         }
@@ -162,8 +162,8 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         request.extras().instanceId().ifPresent(name -> StaticMembers.check(group, name, id));
         Member member = group.member(id).orElseThrow(() -> unknown(group, id));
         checkEpoch(group, request, member, owned);
-        Subscription wants = MemberDescriptions.changed(member.wants(), request);
-        if (!wants.equals(member.wants())) {
+        Subscription wants = MemberDescriptions.changed(member.subscription(), request);
+        if (!wants.equals(member.subscription())) {
             topics.check(wants);
         }
         return MemberUpdate.of(group, id, member.wanting(wants));
@@ -176,10 +176,10 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     private static void checkEpoch(
             Group group, GroupHeartbeat request, Member member, Optional<Set<TopicPartition>> owned) {
         int epoch = request.memberEpoch();
-        boolean answerLost = epoch == member.previousEpoch()
+        boolean responseLost = epoch == member.previousEpoch()
                 && owned.isPresent()
                 && owned.get().stream().allMatch(member::holds);
-        if (member.classic().isPresent() || (epoch != member.epoch() && !answerLost)) {
+        if (member.classic().isPresent() || (epoch != member.epoch() && !responseLost)) {
             throw fenced(group, request.memberId(), epoch, member.epoch());
         }
     }
@@ -191,18 +191,18 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
             MemberUpdate entrant,
             Optional<Set<TopicPartition>> owned,
             long now) {
-        if (entrant.member().wants().pattern().isPresent()) {
-            topics.rights().heard(group.name(), entrant.id(), caller);
+        if (entrant.member().subscription().pattern().isPresent()) {
+            topics.rights().onRequest(group.name(), entrant.id(), caller);
         }
         MemberUpdate.Progress progress =
                 entrant.proceed(group, request.memberEpoch(), request.owned().map(Set::copyOf), topics, now);
-        return new Outcome<>(progress.changes(), answer(group, request, progress.member(), owned, progress.stable()));
+        return new Outcome<>(progress.changes(), response(group, request, progress.member(), owned, progress.stable()));
     }
 
     /** Repeats the assignment until the member reports owning exactly that, because responses may be lost. */
-    private GroupHeartbeat.Result answer(
+    private GroupHeartbeat.Result response(
             Group group, GroupHeartbeat request, Member next, Optional<Set<TopicPartition>> owned, boolean stable) {
-        boolean told = request.memberEpoch() != GroupHeartbeat.JOIN
+        boolean reported = request.memberEpoch() != GroupHeartbeat.JOIN
                 && next.revoking().isEmpty()
                 && owned.isPresent()
                 && owned.get().equals(next.assigned());
@@ -211,7 +211,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 stable && !group.header().awaitsRevocation()
                         ? heartbeats.heartbeatInterval(group.name())
                         : heartbeats.rebalanceInterval(group),
-                told ? Optional.empty() : Optional.of(List.copyOf(next.assigned())));
+                reported ? Optional.empty() : Optional.of(List.copyOf(next.assigned())));
     }
 
     public static RequestException unknown(Group group, String memberId) {

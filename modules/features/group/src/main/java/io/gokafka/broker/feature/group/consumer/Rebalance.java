@@ -59,7 +59,7 @@ public record Rebalance(int epoch, Map<String, SortedSet<TopicPartition>> target
         int epoch = group.header().epoch() + 1;
         GroupHeader header = topics.header(group, members, epoch, members.isEmpty() ? now : 0);
         SortedMap<String, SortedSet<String>> wanted = new TreeMap<>();
-        members.forEach((id, member) -> wanted.put(id, topics.assignable(group, id, member.wants())));
+        members.forEach((id, member) -> wanted.put(id, topics.assignable(group, id, member.subscription())));
         var targets = Assignors.assign(members, wanted, header.partitionCounts(), previous);
         wanted.forEach((id, names) ->
                 topics.rights().assigning(group.name(), id, names, targets.getOrDefault(id, PartitionSets.NONE)));

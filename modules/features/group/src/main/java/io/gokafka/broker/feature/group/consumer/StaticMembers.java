@@ -14,9 +14,9 @@ public final class StaticMembers {
      * Identifies a joining member as new, rejoining, or the successor of a static member that left temporarily. Throws {@code
      * UNRELEASED_INSTANCE_ID} if its instance ID is in use.
      */
-    public static MemberUpdate entrant(Group group, String id, Member introduced) {
+    public static MemberUpdate update(Group group, String id, Member introduced) {
         Optional<String> formerId =
-                introduced.who().instanceId().flatMap(group::memberIdOf).filter(former -> !former.equals(id));
+                introduced.identity().instanceId().flatMap(group::memberIdOf).filter(former -> !former.equals(id));
         if (formerId.isEmpty()) {
             // A rejoining member gets its state back, and so keeps the partitions that no other member may have.
             Member member =
@@ -31,7 +31,7 @@ public final class StaticMembers {
         if (bothAssigned && !former.isAway()) {
             throw new RequestException(
                     ErrorCode.UNRELEASED_INSTANCE_ID,
-                    "static member " + introduced.who().instanceId().orElse("") + " of group " + group.name()
+                    "static member " + introduced.identity().instanceId().orElse("") + " of group " + group.name()
                             + " is still active as " + formerId.get() + "; stop it or wait for its session to expire");
         }
         return new MemberUpdate(id, former.introducedAs(introduced), Optional.of(former), formerId);

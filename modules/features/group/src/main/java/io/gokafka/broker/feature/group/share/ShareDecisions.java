@@ -119,7 +119,7 @@ public final class ShareDecisions {
     }
 
     /** Rejects a consumer group request that names a share group. */
-    public static void refuseIfShare(Group group, ErrorCode code) {
+    public static void rejectIfShare(Group group, ErrorCode code) {
         if (group.isShare()) {
             throw new RequestException(
                     code,

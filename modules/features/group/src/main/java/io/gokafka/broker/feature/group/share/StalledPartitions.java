@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  */
 final class StalledPartitions {
     /** The partition's own member may be one of them. */
-    static final int MEMBERS_A_TURN = 4;
+    static final int MEMBERS_PER_TURN = 4;
 
     /** Per coordinator. Further reports are ignored. */
     private static final int MAX_STALLS = 20_000;
@@ -76,8 +76,8 @@ final class StalledPartitions {
         byGroup.getOrDefault(group.name(), Map.of()).forEach((partition, stall) -> {
             if (subscribed.contains(partition.topic()) && !clock.isPast(stall.deadline) && exists(partition)) {
                 Place place = places.computeIfAbsent(partition.topic(), topic -> place(group, memberId, topic));
-                long first = ((long) partition.partition() + stall.turn) * MEMBERS_A_TURN;
-                if (Math.floorMod(place.index - first, place.subscribers) < MEMBERS_A_TURN) {
+                long first = ((long) partition.partition() + stall.turn) * MEMBERS_PER_TURN;
+                if (Math.floorMod(place.index - first, place.subscribers) < MEMBERS_PER_TURN) {
                     partitions.add(partition);
                 }
             }

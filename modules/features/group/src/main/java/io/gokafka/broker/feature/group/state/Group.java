@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * GroupsState}.
  */
 public final class Group {
-    private static final int USUAL_NAME = 249;
+    private static final int TYPICAL_NAME_LENGTH = 249;
     private static final PendingOffsets NOTHING_PENDING = new PendingOffsets();
 
     private final String name;
@@ -143,7 +143,7 @@ public final class Group {
     }
 
     /** Whether the group does not exist. */
-    public boolean isVoid() {
+    public boolean isAbsent() {
         return members.isEmpty()
                 && targets.isEmpty()
                 && offsets.isEmpty()
@@ -156,15 +156,15 @@ public final class Group {
 
     /** Whether the name is unusually long. */
     public boolean hasLongName() {
-        return name.length() > USUAL_NAME;
+        return name.length() > TYPICAL_NAME_LENGTH;
     }
 
     /** The characters by which the name exceeds a typical one, summed over the group's records, since each repeats it. */
     public long excess() {
-        long records = isVoid()
+        long records = isAbsent()
                 ? 0
                 : 1L + members.size() + shareMembers.size() + targets.size() + offsets.size() + pending.size();
-        return hasLongName() ? records * (name.length() - USUAL_NAME) : 0;
+        return hasLongName() ? records * (name.length() - TYPICAL_NAME_LENGTH) : 0;
     }
 
     public GroupState state() {
@@ -178,7 +178,7 @@ public final class Group {
 
     /** The group's estimated heap size; 0 if it does not exist. */
     public long bytes() {
-        return isVoid() ? 0 : bytesWhenEmpty() + bytes + pending.bytes();
+        return isAbsent() ? 0 : bytesWhenEmpty() + bytes + pending.bytes();
     }
 
     /** The group's estimated heap size without members or offsets. */
@@ -237,7 +237,7 @@ public final class Group {
                 if (members.isEmpty()) {
                     holders = new HashMap<>(); // an emptied map would keep its table
                 }
-                member.flatMap(m -> m.who().instanceId()).ifPresent(instance -> instances.put(instance, id));
+                member.flatMap(m -> m.identity().instanceId()).ifPresent(instance -> instances.put(instance, id));
             }
             case GroupRecord.Target(var g, var id, var partitions) -> put(targets, id, partitions);
             case GroupRecord.Classic(var g, var generation) -> classic = generation;
@@ -271,7 +271,7 @@ public final class Group {
     private void release(String memberId) {
         Member before = members.get(memberId);
         if (before != null) {
-            before.who().instanceId().ifPresent(name -> instances.remove(name, memberId));
+            before.identity().instanceId().ifPresent(name -> instances.remove(name, memberId));
             before.assigned().forEach(p -> release(memberId, p));
             before.revoking().forEach(p -> release(memberId, p));
         }

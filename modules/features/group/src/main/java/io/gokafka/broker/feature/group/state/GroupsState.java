@@ -144,12 +144,12 @@ public final class GroupsState implements BudgetedState {
     }
 
     /** The names of the groups with pending offsets from a producer. */
-    public Set<String> groupsWaitingFor(long producerId) {
+    public Set<String> groupsPendingFor(long producerId) {
         return Collections.unmodifiableSet(waiting.getOrDefault(producerId, Collections.emptySortedSet()));
     }
 
     /** The names of all groups with pending offsets. */
-    public Set<String> groupsWaiting() {
+    public Set<String> groupsPending() {
         return waiting.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -180,7 +180,7 @@ public final class GroupsState implements BudgetedState {
         memory.add(group.name(), group.bytes() - bytesBefore);
         producers.forEach(producer -> noteWaiting(group, producer));
         excess += group.excess();
-        if (group.isVoid()) {
+        if (group.isAbsent()) {
             groups.remove(group.name());
         }
     }
@@ -211,7 +211,7 @@ public final class GroupsState implements BudgetedState {
     }
 
     private StoredOffset compact(StoredOffset stored) {
-        return new StoredOffset(stored.offset(), marks.of(stored.topic()), stored.isCopied(), stored.isRestored());
+        return new StoredOffset(stored.offset(), marks.of(stored.topic()), stored.isImported(), stored.isRestored());
     }
 
     private static void read(byte[] bytes, Consumer<GroupRecord> target) {

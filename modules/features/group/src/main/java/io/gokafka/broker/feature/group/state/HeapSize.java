@@ -22,7 +22,7 @@ public final class HeapSize {
     private static final int PARTITION = 50;
 
     /** A snapshot repeats the names in each record. With names up to this length, the snapshot is no larger than the heap of the state. */
-    private static final int USUAL_NAMES = 64;
+    private static final int TYPICAL_NAMES_LENGTH = 64;
 
     private HeapSize() {}
 
@@ -39,7 +39,7 @@ public final class HeapSize {
     public static long ofOffset(String group, TopicPartition partition, String metadata) {
         return OFFSET
                 + text(metadata)
-                + Math.max(0, group.length() + partition.topic().length() - USUAL_NAMES);
+                + Math.max(0, group.length() + partition.topic().length() - TYPICAL_NAMES_LENGTH);
     }
 
     static long ofPending(PendingOffset pending) {
@@ -63,14 +63,14 @@ public final class HeapSize {
         if (member == null) {
             return 0;
         }
-        Identity who = member.who();
+        Identity who = member.identity();
         return MEMBER
                 + text(id)
                 + text(who.clientId())
                 + text(who.instanceId().orElse(""))
                 + text(who.rack().orElse(""))
-                + topics(member.wants().topics())
-                + text(member.wants().pattern().orElse(""))
+                + topics(member.subscription().topics())
+                + text(member.subscription().pattern().orElse(""))
                 + 3 * (partitions(member.assigned()) + partitions(member.revoking()))
                 + member.classic()
                         .map(traits -> ClassicHeapSize.of(traits.protocols()))

@@ -10,9 +10,9 @@ import java.util.SortedSet;
 /**
  * A member of a consumer-protocol group. No other member gets a partition that is in {@code assigned} or {@code revoking}.
  *
- * @param who its identity
+ * @param identity its identity
  * @param rebalanceTimeout how long it may take to revoke partitions
- * @param wants its subscription
+ * @param subscription its subscription
  * @param epoch the group epoch that it has reached, or {@link GroupHeartbeat#LEAVE_FOR_A_MOMENT} while it is away
  * @param previousEpoch its previous epoch, which is also accepted because a response may be lost
  * @param assigned the partitions that it may read
@@ -20,9 +20,9 @@ import java.util.SortedSet;
  * @param classic its additional state if it speaks the classic protocol
  */
 public record Member(
-        Identity who,
+        Identity identity,
         Duration rebalanceTimeout,
-        Subscription wants,
+        Subscription subscription,
         int epoch,
         int previousEpoch,
         SortedSet<TopicPartition> assigned,
@@ -34,24 +34,40 @@ public record Member(
     }
 
     /** A member that has just joined and has no partitions. */
-    public static Member joining(Identity who, Duration rebalanceTimeout, Subscription wants) {
-        return new Member(who, rebalanceTimeout, wants, 0, 0, PartitionSets.NONE, PartitionSets.NONE, Optional.empty());
+    public static Member joining(Identity identity, Duration rebalanceTimeout, Subscription subscription) {
+        return new Member(
+                identity,
+                rebalanceTimeout,
+                subscription,
+                0,
+                0,
+                PartitionSets.NONE,
+                PartitionSets.NONE,
+                Optional.empty());
     }
 
     public Member wanting(Subscription subscription) {
-        return new Member(who, rebalanceTimeout, subscription, epoch, previousEpoch, assigned, revoking, classic);
+        return new Member(identity, rebalanceTimeout, subscription, epoch, previousEpoch, assigned, revoking, classic);
     }
 
     public Member speakingClassic(ClassicTraits traits) {
-        return new Member(who, rebalanceTimeout, wants, epoch, previousEpoch, assigned, revoking, Optional.of(traits));
+        return new Member(
+                identity,
+                rebalanceTimeout,
+                subscription,
+                epoch,
+                previousEpoch,
+                assigned,
+                revoking,
+                Optional.of(traits));
     }
 
     /** This member's reconciliation state, with the description from a new join. */
     public Member introducedAs(Member other) {
         return new Member(
-                other.who,
+                other.identity,
                 other.rebalanceTimeout,
-                other.wants,
+                other.subscription,
                 isAway() ? 0 : epoch,
                 isAway() ? 0 : previousEpoch,
                 assigned,
@@ -60,19 +76,21 @@ public record Member(
     }
 
     public Member withPartitions(SortedSet<TopicPartition> nowAssigned, SortedSet<TopicPartition> nowRevoking) {
-        return new Member(who, rebalanceTimeout, wants, epoch, previousEpoch, nowAssigned, nowRevoking, classic);
+        return new Member(
+                identity, rebalanceTimeout, subscription, epoch, previousEpoch, nowAssigned, nowRevoking, classic);
     }
 
     public Member withEpoch(int reached, int known) {
         return reached == epoch
                 ? this
-                : new Member(who, rebalanceTimeout, wants, reached, known, assigned, revoking, classic);
+                : new Member(identity, rebalanceTimeout, subscription, reached, known, assigned, revoking, classic);
     }
 
     /** This member after it leaves temporarily. It reads nothing, but its assignment is reserved for it. */
     public Member away() {
         int nowhere = GroupHeartbeat.LEAVE_FOR_A_MOMENT;
-        return new Member(who, rebalanceTimeout, wants, nowhere, nowhere, assigned, PartitionSets.NONE, classic);
+        return new Member(
+                identity, rebalanceTimeout, subscription, nowhere, nowhere, assigned, PartitionSets.NONE, classic);
     }
 
     public boolean isAway() {

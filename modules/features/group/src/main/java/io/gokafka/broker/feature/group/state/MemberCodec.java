@@ -24,18 +24,18 @@ public final class MemberCodec {
     private MemberCodec() {}
 
     public static ByteWriter write(ByteWriter to, Member member) {
-        to.text(member.who().clientId())
-                .text(member.who().remote())
+        to.text(member.identity().clientId())
+                .text(member.identity().remote())
                 .number(member.rebalanceTimeout().toMillis())
-                .texts(member.wants().topics())
+                .texts(member.subscription().topics())
                 .number(member.epoch())
                 .number(member.previousEpoch())
                 .partitions(member.assigned())
                 .partitions(member.revoking())
-                .optional(member.who().instanceId())
-                .optional(member.who().rack())
-                .optional(member.wants().pattern())
-                .optional(member.wants().assignor())
+                .optional(member.identity().instanceId())
+                .optional(member.identity().rack())
+                .optional(member.subscription().pattern())
+                .optional(member.subscription().assignor())
                 .number(member.classic().isPresent() ? 1 : 0);
         member.classic().ifPresent(traits -> write(to, traits));
         return to;

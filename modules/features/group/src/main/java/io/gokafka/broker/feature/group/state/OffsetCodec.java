@@ -25,7 +25,7 @@ public final class OffsetCodec {
     public static final int VERSION = 5;
 
     private static final int WITH_TOPIC = 3;
-    private static final int COPIED = 4;
+    private static final int IMPORTED = 4;
     private static final int RESTORED = 5;
 
     private OffsetCodec() {}
@@ -44,7 +44,7 @@ public final class OffsetCodec {
         }
         stored.topic().ifPresent(topic -> write(to, topic));
         if (version == RESTORED) {
-            to.number(stored.isCopied() ? 1 : 0).number(0);
+            to.number(stored.isImported() ? 1 : 0).number(0);
         }
         return to;
     }
@@ -56,7 +56,7 @@ public final class OffsetCodec {
         if (stored.isRestored()) {
             return RESTORED;
         }
-        return stored.isCopied() ? COPIED : WITH_TOPIC;
+        return stored.isImported() ? IMPORTED : WITH_TOPIC;
     }
 
     public static StoredOffset read(ByteReader from, int version) {
@@ -67,7 +67,7 @@ public final class OffsetCodec {
         CommittedOffset committed = new CommittedOffset(offset, metadata, commitTime, term);
         Optional<TopicMark> topic = version < WITH_TOPIC ? Optional.empty() : Optional.of(readMark(from));
         if (version < RESTORED) {
-            return new StoredOffset(committed, topic, version == COPIED, false);
+            return new StoredOffset(committed, topic, version == IMPORTED, false);
         }
         boolean isCopied = from.number() != 0;
         for (int left = from.length(); left > 0; left--) {

@@ -33,7 +33,7 @@ public final class PatternRights {
     }
 
     /** Records who sent the heartbeat of a member with a pattern. */
-    public void heard(String group, String member, RequestContext caller) {
+    public void onRequest(String group, String member, RequestContext caller) {
         callers.put(new Key(group, member), caller);
     }
 

@@ -62,9 +62,9 @@ public final class Topics {
         return view.mark(topic);
     }
 
-    /** See {@link TopicView#isCopy}. */
-    public boolean isCopy(String topic) {
-        return view.isCopy(topic);
+    /** See {@link TopicView#isReadOnlyCopy}. */
+    public boolean isReadOnlyCopy(String topic) {
+        return view.isReadOnlyCopy(topic);
     }
 
     /** Whether an offset belongs to a topic that is known to be deleted. */
@@ -147,10 +147,10 @@ public final class Topics {
     /** Whether a member with a pattern may have gained or lost a topic since the target was computed, for example through an ACL change. */
     public boolean mayMatchesHaveChanged(Group group) {
         return group.members().entrySet().stream()
-                .filter(each -> each.getValue().wants().pattern().isPresent())
+                .filter(each -> each.getValue().subscription().pattern().isPresent())
                 .anyMatch(each -> {
                     String id = each.getKey();
-                    Set<String> now = assignable(group, id, each.getValue().wants());
+                    Set<String> now = assignable(group, id, each.getValue().subscription());
                     return rights.mayHaveChanged(group.name(), id, now, group.target(id))
                             || group.target(id).stream().anyMatch(partition -> !now.contains(partition.topic()));
                 });
@@ -167,7 +167,7 @@ public final class Topics {
      */
     private SortedMap<String, Integer> partitionCounts(Group group, Map<String, Member> members) {
         SortedSet<String> wanted = new TreeSet<>();
-        members.forEach((id, member) -> wanted.addAll(assignable(group, id, member.wants())));
+        members.forEach((id, member) -> wanted.addAll(assignable(group, id, member.subscription())));
         wanted.removeIf(view::isBeingRestored);
         SortedMap<String, Integer> counts = new TreeMap<>();
         wanted.forEach(topic -> partitionCount(topic).ifPresent(count -> counts.put(topic, count)));

@@ -21,23 +21,23 @@ final class Api {
     private record Problem(String error, String message) {}
 
     private final Backend backend;
-    private final ConsoleAccess admission;
+    private final ConsoleAccess access;
     private final List<Route> routes;
 
     /** Searches and large bodies take memory and CPU from producers and consumers. */
-    private final CallLimiter heavy = new CallLimiter(Scan.AT_ONCE, 3 * Scan.AT_ONCE, FOR_TURN);
+    private final CallLimiter heavy = new CallLimiter(Scan.MAX_CONCURRENT, 3 * Scan.MAX_CONCURRENT, FOR_TURN);
 
     private final CallLimiter light = new CallLimiter(32, 32, FOR_TURN);
 
-    Api(Backend backend, ConsoleAccess admission) {
+    Api(Backend backend, ConsoleAccess access) {
         this.backend = backend;
-        this.admission = admission;
-        routes = Routes.all(admission);
+        this.access = access;
+        routes = Routes.all(access);
     }
 
-    HttpAnswer answer(HttpRequest request) throws InterruptedException {
+    HttpAnswer respond(HttpRequest request) throws InterruptedException {
         try {
-            RequestContext client = admission.client(request);
+            RequestContext client = access.client(request);
             List<String> segments = request.peer().compute(request::segments);
             List<Route> here =
                     routes.stream().filter(route -> route.isAt(segments)).toList();
@@ -48,7 +48,7 @@ final class Api {
                     ? unknown(here)
                     : run(route.get(), route.get().nameIn(segments), request, client);
         } catch (RequestException e) {
-            return HttpLogin.withChallenge(refusal(e), request);
+            return HttpLogin.withChallenge(rejection(e), request);
         }
     }
 
@@ -56,8 +56,8 @@ final class Api {
             throws InterruptedException {
         Optional<String> objection = switch (route.kind()) {
             case SHOWS -> Optional.empty();
-            case SHOWS_RECORDS -> admission.noRecords(client, request);
-            case CHANGES -> admission.noChanges(client, request);
+            case SHOWS_RECORDS -> access.noRecords(client, request);
+            case CHANGES -> access.noChanges(client, request);
         };
         if (objection.isPresent()) {
             throw ConsoleAccess.forbidden(objection.get());
@@ -68,23 +68,23 @@ final class Api {
                 (isHeavy ? heavy : light).take(client.session().user())) {
             Fields fields = request.peer().compute(() -> Fields.of(request, body));
             Gaps gaps = new Gaps(backend);
-            Object answer =
-                    route.action().answer(new Call(backend.throttled(turn), client, request, name, fields, gaps));
+            Object response =
+                    route.action().respond(new Call(backend.throttled(turn), client, request, name, fields, gaps));
             if (route.kind() == Route.Kind.CHANGES) {
                 backend.collector().outdated();
             }
             return request.peer()
                     .compute(() -> HttpAnswer.json(
                             HttpAnswer.OK,
-                            Json.of(route.kind() == Route.Kind.CHANGES ? answer : gaps.addedTo(answer))));
+                            Json.of(route.kind() == Route.Kind.CHANGES ? response : gaps.addedTo(response))));
         }
     }
 
     /** An isolated broker may not know about the requested resource yet. */
-    private HttpAnswer refusal(RequestException refused) {
-        int status = HttpAnswer.statusOf(refused.code());
+    private HttpAnswer rejection(RequestException rejected) {
+        int status = HttpAnswer.statusOf(rejected.code());
         Problem problem = new Problem(
-                refused.code().name(), Printable.message(refused.failure().message()));
+                rejected.code().name(), Printable.message(rejected.failure().message()));
         return HttpAnswer.json(status, Json.of(status == 404 ? new Gaps(backend).addedTo(problem) : problem));
     }
 

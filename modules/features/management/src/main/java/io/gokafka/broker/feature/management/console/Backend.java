@@ -28,7 +28,7 @@ public record Backend(
         InstantSource clock,
         ClientConcerns concerns,
         SchemaCache schemas,
-        BrowserSessions visits) {
+        BrowserSessions sessions) {
     /** This backend with quotas applied, for one call. */
     Backend throttled(ThrottledRequests.Pause pause) {
         return new Backend(
@@ -41,6 +41,6 @@ public record Backend(
                 clock,
                 concerns,
                 schemas,
-                visits);
+                sessions);
     }
 }

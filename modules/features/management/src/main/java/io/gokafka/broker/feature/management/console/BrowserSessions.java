@@ -36,7 +36,7 @@ public final class BrowserSessions {
     private static final Duration LIFETIME = Duration.ofHours(12);
 
     /** Beyond this many tokens, the user with the most loses their oldest, so no user can log others out. */
-    static final int MAX_VISITS = 10_000;
+    static final int MAX_SESSIONS = 10_000;
 
     /** Reaches the other brokers. */
     public interface Peers {
@@ -75,7 +75,7 @@ public final class BrowserSessions {
         String header = SCHEME + HexFormat.of().formatHex(token) + "@" + self.value();
         byDigest.put(digest(header), new BrowserSession(session, clock.instant().plus(LIFETIME)));
         byUser.computeIfAbsent(session.user(), _ -> new LinkedHashSet<>()).add(digest(header));
-        if (byDigest.size() > MAX_VISITS) {
+        if (byDigest.size() > MAX_SESSIONS) {
             forget(Collections.max(byUser.values(), Comparator.comparingInt(Set::size))
                     .getFirst());
         }
@@ -94,7 +94,7 @@ public final class BrowserSessions {
     }
 
     /** Responds to another broker. An expired session is not an error, which that broker would mistake for the end of its own login. */
-    public CheckConsoleSession.Result answer(CheckConsoleSession request) {
+    public CheckConsoleSession.Result respond(CheckConsoleSession request) {
         return own(request)
                 .map(session -> new CheckConsoleSession.Result(
                         session.user(), session.isByCertificate(), session.isBroker(), session.groups()))

@@ -91,8 +91,8 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
     }
 
     void needs(Right right) {
-        backend.security().rights().check(client, right, "Console").ifPresent(refusal -> {
-            throw refusal.toException();
+        backend.security().rights().check(client, right, "Console").ifPresent(rejection -> {
+            throw rejection.toException();
         });
     }
 
@@ -144,11 +144,11 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         return Comparator.comparingDouble(stats.getOrDefault(chosen, _ -> 0)).reversed();
     }
 
-    private static <R> R await(CompletableFuture<R> answer) {
+    private static <R> R await(CompletableFuture<R> response) {
         try {
-            return answer.join();
+            return response.join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RequestException refused ? refused : e;
+            throw e.getCause() instanceof RequestException rejected ? rejected : e;
         }
     }
 

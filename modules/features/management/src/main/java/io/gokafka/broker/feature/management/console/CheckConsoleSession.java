@@ -14,7 +14,7 @@ import java.util.Set;
  * @param logsOut whether this request ends the session
  */
 public record CheckConsoleSession(String digest, boolean logsOut) {
-    private static final PeerRequest.Codec<CheckConsoleSession> QUESTION = new PeerRequest.Codec<>(
+    private static final PeerRequest.Codec<CheckConsoleSession> REQUEST = new PeerRequest.Codec<>(
             (request, out) -> {
                 out.writeUTF(request.digest());
                 out.writeBoolean(request.logsOut());
@@ -24,7 +24,7 @@ public record CheckConsoleSession(String digest, boolean logsOut) {
     /** The request's name and wire format. */
     public static final PeerRequest<CheckConsoleSession, Result> KIND = new PeerRequest<>(
             "management.check-session-with-groups",
-            QUESTION,
+            REQUEST,
             new PeerRequest.Codec<>(
                     CheckConsoleSession::writeAll,
                     in -> new Result(in.readUTF(), in.readBoolean(), in.readBoolean(), readGroups(in))));

@@ -39,7 +39,7 @@ final class ConsoleAccess {
 
     ConsoleAccess(Settings settings, Backend backend) {
         login = new HttpLogin(backend.security());
-        visits = backend.visits();
+        visits = backend.sessions();
         mode = settings.get(MonitoringKeys.CONSOLE);
         records = settings.get(MonitoringKeys.CONSOLE_RECORDS);
         BrokerConfig config = BrokerConfig.from(settings);

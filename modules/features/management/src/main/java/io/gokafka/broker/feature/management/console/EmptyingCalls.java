@@ -64,17 +64,17 @@ final class EmptyingCalls {
         return TopicEmptying.plan(call, call.name());
     }
 
-    private static DeleteRecords deletion(TopicPartition where, long presentEnd, Fields ends) {
+    private static DeleteRecords deletion(TopicPartition where, long currentEnd, Fields ends) {
         String partition = Integer.toString(where.partition());
         boolean isCounted = ends.text(partition).isPresent();
-        if (!isCounted && presentEnd != DeleteRecords.HIGH_WATERMARK) {
+        if (!isCounted && currentEnd != DeleteRecords.HIGH_WATERMARK) {
             throw Fields.invalid(
                     "'ends' is missing partition " + partition + "; nothing was changed. Run the preview again");
         }
         return new DeleteRecords(
                 where.topic(),
                 where.partition(),
-                isCounted ? ends.number(partition, 0, Long.MAX_VALUE) : presentEnd,
+                isCounted ? ends.number(partition, 0, Long.MAX_VALUE) : currentEnd,
                 TIMEOUT);
     }
 

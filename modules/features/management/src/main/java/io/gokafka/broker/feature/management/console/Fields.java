@@ -75,15 +75,15 @@ record Fields(Map<?, ?> values) {
         }
     }
 
-    Optional<Integer> integer(String name, int least, int most) {
-        return text(name).map(_ -> (int) number(name, least, most));
+    Optional<Integer> integer(String name, int least, int max) {
+        return text(name).map(_ -> (int) number(name, least, max));
     }
 
-    long number(String name, long least, long most) {
+    long number(String name, long least, long max) {
         String text = required(name).strip();
-        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > max) {
             throw invalid("'" + name + "' must be an integer "
-                    + (most >= Integer.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most) + ", not '"
+                    + (max >= Integer.MAX_VALUE ? "of at least " + least : "from " + least + " to " + max) + ", not '"
                     + text + "'");
         }
         return Long.parseLong(text);

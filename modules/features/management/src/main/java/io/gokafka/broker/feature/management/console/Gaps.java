@@ -34,11 +34,11 @@ final class Gaps {
     }
 
     /** A response without gaps is returned unchanged. */
-    Object addedTo(Object answer) {
+    Object addedTo(Object response) {
         if (sentences.isEmpty()) {
-            return answer;
+            return response;
         }
-        Map<Object, Object> fields = Json.fieldsOf(answer);
+        Map<Object, Object> fields = Json.fieldsOf(response);
         fields.put("incomplete", sentences);
         return fields;
     }

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionScan {
     /** A task may take a second, so searches have their own threads. */
-    private static final CpuThreads THREADS = new CpuThreads("searches", Scan.AT_ONCE, 4 * Scan.AT_ONCE);
+    private static final CpuThreads THREADS = new CpuThreads("searches", Scan.MAX_CONCURRENT, 4 * Scan.MAX_CONCURRENT);
 
     private static final int MAX_FETCH_BYTES = 1 << 20;
     private static final int FIRST_FETCH_BYTES = 32 << 10;
-    private static final int ANSWER_BYTES = 2 << 20;
+    private static final int RESPONSE_BYTES = 2 << 20;
 
     private final Call call;
     private final ScanQuery query;
@@ -182,7 +182,7 @@ final class PartitionScan {
         RecordDecoder.Content value = decoder.value(record);
         if (query.search().test(key::text, value::text, record.headers())) {
             RecordView view =
-                    RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit());
+                    RecordView.of(partition, record, key, value, query.search(), RESPONSE_BYTES / query.limit());
             found.add(isTransactional ? view.marked(TransactionMarks.Mark.readWith(query.isolation())) : view);
         }
     }

@@ -66,19 +66,19 @@ final class QueueCalls {
 
     static Object describe(Call call) {
         DescribeGroup.Result group = shareGroup(call);
-        List<QueueFigures> figures = figures(call);
+        List<QueueFigures> stats = figures(call);
         boolean isOrdered = isOrderedByKey(call);
         return new View(
                 group.name(),
                 group.state(),
                 group.members().size(),
-                sums(call, figures),
+                sums(call, stats),
                 call.has(Right.group(Operation.DESCRIBE_CONFIGS, call.name()))
                         ? DeadLetterCalls.topicName(call)
                         : Optional.empty(),
                 isOrdered,
-                isOrdered ? QueueSummary.blocked(figures) : OptionalLong.empty(),
-                longestLines(call, figures));
+                isOrdered ? QueueSummary.blocked(stats) : OptionalLong.empty(),
+                longestLines(call, stats));
     }
 
     /** From the settings, because a group that has used no partition has no statistics. */
@@ -87,8 +87,8 @@ final class QueueCalls {
                 call.backend().image().get().groupConfigs().getOrDefault(call.name(), Map.of()));
     }
 
-    private static List<Line> longestLines(Call call, List<QueueFigures> figures) {
-        return QueueSummary.byLongestLine(figures).stream()
+    private static List<Line> longestLines(Call call, List<QueueFigures> stats) {
+        return QueueSummary.byLongestLine(stats).stream()
                 .limit(MAX_LINES)
                 .map(each -> new Line(
                         each.topic(),
@@ -154,15 +154,15 @@ final class QueueCalls {
     }
 
     static List<QueueFigures> figures(Call call) {
-        List<QueueFigures> figures = call.ask(new DescribeShareOffsets(call.name(), Optional.empty()))
+        List<QueueFigures> stats = call.ask(new DescribeShareOffsets(call.name(), Optional.empty()))
                 .partitions();
-        noteUnknown(call, figures);
-        return figures;
+        noteUnknown(call, stats);
+        return stats;
     }
 
-    private static void noteUnknown(Call call, List<QueueFigures> figures) {
+    private static void noteUnknown(Call call, List<QueueFigures> stats) {
         call.gaps()
-                .add(StatsGaps.unanswered(figures.stream()
+                .add(StatsGaps.unanswered(stats.stream()
                         .filter(each -> each.waiting() < 0)
                         .map(each -> new TopicPartition(each.topic(), each.partition()))));
     }

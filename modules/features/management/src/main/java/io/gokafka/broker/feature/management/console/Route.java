@@ -19,7 +19,7 @@ record Route(String method, List<String> path, Kind kind, Action action) {
 
     /** Returns the object to write as JSON, or throws {@link RequestException}. */
     interface Action {
-        Object answer(Call call) throws InterruptedException;
+        Object respond(Call call) throws InterruptedException;
     }
 
     /** Parses a line such as {@code GET topics/*}. */

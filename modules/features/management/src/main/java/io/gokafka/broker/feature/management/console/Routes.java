@@ -10,8 +10,8 @@ import java.util.List;
 final class Routes {
     private Routes() {}
 
-    static List<Route> all(ConsoleAccess admission) {
-        SessionCalls session = new SessionCalls(admission);
+    static List<Route> all(ConsoleAccess access) {
+        SessionCalls session = new SessionCalls(access);
         return List.of(
                 Route.of("GET session", SHOWS, session::describe),
                 Route.of("POST session", SHOWS, session::begin),

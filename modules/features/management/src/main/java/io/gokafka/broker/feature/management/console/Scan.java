@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class Scan {
     /** How many steps a broker runs at a time. */
-    static final int AT_ONCE = 2;
+    static final int MAX_CONCURRENT = 2;
 
     static final long STEP_NANOS = Duration.ofMillis(500).toNanos();
 

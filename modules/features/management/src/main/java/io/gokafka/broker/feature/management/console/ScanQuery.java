@@ -53,10 +53,10 @@ record ScanQuery(
     }
 
     /** One partition's failure, for the response. Rethrows it if the whole call must fail. */
-    Failure tolerate(RequestException refusal) {
-        if (!isPartial || OF_THE_CALL.contains(refusal.code())) {
-            throw refusal;
+    Failure tolerate(RequestException rejection) {
+        if (!isPartial || OF_THE_CALL.contains(rejection.code())) {
+            throw rejection;
         }
-        return refusal.failure();
+        return rejection.failure();
     }
 }

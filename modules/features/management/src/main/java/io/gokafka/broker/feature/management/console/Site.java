@@ -19,29 +19,29 @@ public final class Site {
 
     private final Backend backend;
     private final Optional<MetricsPage> metrics;
-    private final ConsoleAccess admission;
+    private final ConsoleAccess access;
     private @Nullable Api api;
 
     public Site(Settings settings, Backend backend, MetricsPage metrics) {
         this.backend = backend;
         this.metrics = Optional.of(metrics).filter(page -> page.meters().isOn());
-        admission = new ConsoleAccess(settings, backend);
+        access = new ConsoleAccess(settings, backend);
     }
 
     /** See {@link HttpRoutes#answer}. */
-    public Optional<HttpAnswer> answer(HttpRequest request) throws InterruptedException {
+    public Optional<HttpAnswer> respond(HttpRequest request) throws InterruptedException {
         if (request.path().equals("/metrics") && metrics.isPresent()) {
-            Denials denials = new Denials(backend.security().rights(), admission.scraper(request));
+            Denials denials = new Denials(backend.security().rights(), access.scraper(request));
             return Optional.of(
                     request.isGet()
-                            ? request.peer().compute(() -> metrics.get().answer(request, denials))
+                            ? request.peer().compute(() -> metrics.get().respond(request, denials))
                             : HttpAnswer.onlyGet());
         }
-        if (admission.isOff()) {
+        if (access.isOff()) {
             return Optional.empty();
         }
         if (request.path().startsWith("/api/")) {
-            return Optional.of(api().answer(request));
+            return Optional.of(api().respond(request));
         }
         return ConsoleFile.at(request.path())
                 .map(file -> request.isGet() ? serve(file, request) : HttpAnswer.onlyGet());
@@ -60,7 +60,7 @@ public final class Site {
     /** Created on the first visit, so that it does not slow down startup. */
     private synchronized Api api() {
         if (api == null) {
-            api = new Api(backend, admission);
+            api = new Api(backend, access);
         }
         return api;
     }

@@ -13,10 +13,10 @@ record MeteredRequests(Requests broker, Meters meters) implements Requests {
     @Override
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         long start = System.nanoTime();
-        CompletableFuture<R> answer = broker.submit(request, context);
-        var _ = answer.whenComplete(
+        CompletableFuture<R> response = broker.submit(request, context);
+        var _ = response.whenComplete(
                 (result, fault) -> meters.answered(request, System.nanoTime() - start, result, fault));
-        return answer;
+        return response;
     }
 
     @Override

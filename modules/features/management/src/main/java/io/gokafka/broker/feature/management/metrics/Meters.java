@@ -78,16 +78,16 @@ public final class Meters {
                 security.mode(), security.tls(), security.logins(), security.rights(), security.quotas(), counting);
     }
 
-    void answered(Request<?> request, long nanos, @Nullable Response answer, @Nullable Throwable fault) {
+    void answered(Request<?> request, long nanos, @Nullable Response response, @Nullable Throwable fault) {
         OfRequests kind = Objects.requireNonNull(requests.get(request.getClass()));
         kind.durations().add(nanos);
-        if (answer instanceof Fetch.Result fetched) {
+        if (response instanceof Fetch.Result fetched) {
             for (Fetch.PartitionResult partition : fetched.partitions()) {
                 if (partition.records().size() > 0) {
                     topic(partition.topic()).bytesOut().add(partition.records().size());
                 }
             }
-        } else if (answer instanceof ShareFetch.Result acquired) {
+        } else if (response instanceof ShareFetch.Result acquired) {
             for (ShareFetch.PartitionResult partition : acquired.partitions()) {
                 if (partition.records().size() > 0) {
                     SharedPartition name = partition.partition();
@@ -99,7 +99,7 @@ public final class Meters {
                                     .add(partition.records().size()));
                 }
             }
-        } else if (answer != null && request instanceof Produce produce) {
+        } else if (response != null && request instanceof Produce produce) {
             OfTopic topic = topic(produce.topicId()
                     .flatMap(known::find)
                     .map(TopicDirectory.Topic::name)
@@ -107,8 +107,8 @@ public final class Meters {
             topic.recordsIn().add(produce.batch().recordCount());
             topic.bytesIn().add(produce.batch().sizeInBytes());
         } else if ((fault instanceof CompletionException ? fault.getCause() : fault)
-                instanceof RequestException refused) {
-            kind.errors().computeIfAbsent(refused.code(), _ -> new LongAdder()).increment();
+                instanceof RequestException rejected) {
+            kind.errors().computeIfAbsent(rejected.code(), _ -> new LongAdder()).increment();
         }
     }
 

@@ -47,7 +47,7 @@ public record MetricsPage(
         List<FeatureMetrics> features,
         IncidentMetrics incidents) {
     /** The page without the topics and groups that the client is denied. A large page is written while it is sent. */
-    public HttpAnswer answer(HttpRequest request, Denials denials) {
+    public HttpAnswer respond(HttpRequest request, Denials denials) {
         Map<String, String> parameters = request.parameters();
         Exposition out = new Exposition(request.header("accept").contains("application/openmetrics-text"));
         ClusterStats unfiltered = collector.latest();

@@ -34,8 +34,8 @@ final class ProcessMetrics {
                 .ifPresent(open -> out.gauge("process_open_fds", "Number of open file descriptors.")
                         .add(open.length));
         FileDescriptors.limit()
-                .ifPresent(most -> out.gauge("process_max_fds", "Maximum number of open file descriptors.")
-                        .add(most));
+                .ifPresent(max -> out.gauge("process_max_fds", "Maximum number of open file descriptors.")
+                        .add(max));
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         out.gauge("jvm_memory_used_bytes", "Memory used by the JVM.")
                 .add(memory.getHeapMemoryUsage().getUsed(), "area", "heap");

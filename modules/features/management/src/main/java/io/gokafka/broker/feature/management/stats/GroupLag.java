@@ -86,9 +86,9 @@ public record GroupLag(
     }
 
     /** The sum of a value for each topic, by name. */
-    public SortedMap<String, Long> sumByTopic(ToLongFunction<Position> figure) {
+    public SortedMap<String, Long> sumByTopic(ToLongFunction<Position> value) {
         SortedMap<String, Long> sums = new TreeMap<>();
-        positions.forEach(each -> sums.merge(each.topic(), figure.applyAsLong(each), Long::sum));
+        positions.forEach(each -> sums.merge(each.topic(), value.applyAsLong(each), Long::sum));
         return sums;
     }
 

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 public record Omitted(Map<BrokerId, Integer> byBroker, Set<BrokerId> counted) {
     static final Omitted NONE = new Omitted(Map.of(), Set.of());
 
-    static <T> Omitted of(Map<BrokerId, T> answers, ToIntFunction<T> count, Predicate<T> lacksGroups) {
+    static <T> Omitted of(Map<BrokerId, T> responses, ToIntFunction<T> count, Predicate<T> lacksGroups) {
         return new Omitted(
-                answers.entrySet().stream()
+                responses.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))),
-                answers.entrySet().stream()
+                responses.entrySet().stream()
                         .filter(each -> !lacksGroups.test(each.getValue()))
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet()));

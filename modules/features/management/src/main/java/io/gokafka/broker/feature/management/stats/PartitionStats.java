@@ -105,10 +105,10 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Replic
         return topic + "-" + state.partition();
     }
 
-    private long highest(ToLongFunction<DescribeUsage.Log> figure) {
+    private long highest(ToLongFunction<DescribeUsage.Log> value) {
         long highest = 0;
         for (ReplicaReport each : logs) {
-            highest = Math.max(highest, figure.applyAsLong(each.log()));
+            highest = Math.max(highest, value.applyAsLong(each.log()));
         }
         return highest;
     }

@@ -13,10 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Polls all brokers for their share group statistics, in parallel with the rest of a poll. Single-threaded and single use. */
 final class QueueReader {
     private static final System.Logger LOG = System.getLogger(QueueReader.class.getName());
-    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final Duration RESPONSE = Duration.ofSeconds(3);
 
     private final StatsCollector.Sources from;
-    private final Map<BrokerId, DescribeQueues.Result> told = new ConcurrentHashMap<>();
+    private final Map<BrokerId, DescribeQueues.Result> reported = new ConcurrentHashMap<>();
     private List<Thread> asking = List.of();
 
     private QueueReader(StatsCollector.Sources from) {
@@ -40,17 +40,17 @@ final class QueueReader {
         for (Thread thread : asking) {
             thread.join();
         }
-        return ShareGroupStats.of(told);
+        return ShareGroupStats.of(reported);
     }
 
     private void ask(BrokerId broker) {
         long ofPeer = StatsBudget.OF_HEAP.queuesOfPeer(from.cluster().brokers().size());
         try {
-            told.put(
+            reported.put(
                     broker,
                     broker.equals(from.self())
                             ? from.queues().queues(StatsBudget.OF_HEAP.ownQueues())
-                            : from.peers().ask(broker, new DescribeQueues(ofPeer), ANSWER));
+                            : from.peers().ask(broker, new DescribeQueues(ofPeer), RESPONSE));
         } catch (RequestException | InterruptedException e) {
             LOG.log(Level.DEBUG, "Failed to get share groups from {0}: {1}", broker, e.getMessage());
         }

@@ -28,14 +28,14 @@ public record ShareGroupStats(Map<String, Group> groups, Omitted omitted) {
     private record Head(String group, String topic, int partition, long startOffset) {}
 
     /** Two brokers may report the same group during a coordinator failover, but it counts once. */
-    static ShareGroupStats of(Map<BrokerId, DescribeQueues.Result> told) {
+    static ShareGroupStats of(Map<BrokerId, DescribeQueues.Result> reported) {
         Map<String, Group> groups = new TreeMap<>();
-        told.forEach((broker, stats) -> stats.partitions().stream()
+        reported.forEach((broker, stats) -> stats.partitions().stream()
                 .collect(Collectors.groupingBy(QueueFigures::group))
                 .forEach((name, partitions) -> groups.put(name, new Group(broker, List.copyOf(partitions)))));
         return new ShareGroupStats(
                 Collections.unmodifiableMap(groups),
-                Omitted.of(told, DescribeQueues.Result::omittedGroups, DescribeQueues.Result::lacksGroups));
+                Omitted.of(reported, DescribeQueues.Result::omittedGroups, DescribeQueues.Result::lacksGroups));
     }
 
     /** The partitions of all groups. */

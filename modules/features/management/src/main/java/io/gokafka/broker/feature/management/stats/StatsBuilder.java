@@ -134,16 +134,17 @@ final class StatsBuilder {
     }
 
     private DescribeStatus.Broker broker(BrokerInfo broker, List<PartitionStats> all) {
-        Optional<DescribeUsage.Result> told = Optional.ofNullable(now.usage().get(broker.id()));
+        Optional<DescribeUsage.Result> reported =
+                Optional.ofNullable(now.usage().get(broker.id()));
         return new DescribeStatus.Broker(
                 broker,
-                told.map(DescribeUsage.Result::version).orElse(""),
+                reported.map(DescribeUsage.Result::version).orElse(""),
                 count(all, each -> each.state().replicas().contains(broker.id())),
                 count(all, each -> each.isLedBy(broker.id())),
-                told.map(DescribeUsage.Result::logs).orElse(List.of()).stream()
+                reported.map(DescribeUsage.Result::logs).orElse(List.of()).stream()
                         .mapToLong(DescribeUsage.Log::bytes)
                         .sum(),
-                told.map(DescribeUsage.Result::disk).orElse(new DescribeUsage.Disk(0, 0, 0)),
+                reported.map(DescribeUsage.Result::disk).orElse(new DescribeUsage.Disk(0, 0, 0)),
                 brokerRates.getOrDefault(broker.id(), Traffic.NONE));
     }
 

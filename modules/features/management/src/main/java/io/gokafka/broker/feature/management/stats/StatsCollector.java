@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class StatsCollector {
     private static final System.Logger LOG = System.getLogger(StatsCollector.class.getName());
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final Duration RESPONSE = Duration.ofSeconds(3);
     private static final Duration WATCHED_FOR = Duration.ofMinutes(2);
     private static final int UNWATCHED_FACTOR = 8;
 
@@ -86,16 +86,16 @@ public final class StatsCollector {
     }
 
     /** The latest snapshot, waiting for a new one if it is due. */
-    public ClusterStats fresh(Duration atMost) throws InterruptedException {
+    public ClusterStats fresh(Duration timeout) throws InterruptedException {
         CountDownLatch made = next.get();
         boolean isDue = isOutdated || isDue(1);
         ClusterStats last = latest();
-        return isDue && made.await(atMost.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
+        return isDue && made.await(timeout.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
     }
 
     /** Like {@link #fresh}. If no new snapshot arrives in time, the attention items include the age of the old one. */
-    public ClusterStats dated(Duration atMost) throws InterruptedException {
-        ClusterStats clusterStats = fresh(atMost);
+    public ClusterStats dated(Duration timeout) throws InterruptedException {
+        ClusterStats clusterStats = fresh(timeout);
         return clusterStats.time() == 0
                 ? clusterStats
                 : clusterStats.withAttention(
@@ -200,7 +200,7 @@ public final class StatsCollector {
         long maxGroupBytes =
                 StatsBudget.OF_HEAP.groupsOfPeer(from.cluster().brokers().size());
         try {
-            usage.put(broker, from.peers().ask(broker, new DescribeUsage(maxGroupBytes), ANSWER));
+            usage.put(broker, from.peers().ask(broker, new DescribeUsage(maxGroupBytes), RESPONSE));
         } catch (RequestException | InterruptedException e) {
             LOG.log(Level.DEBUG, "Failed to get statistics from {0}: {1}", broker, e.getMessage());
         }

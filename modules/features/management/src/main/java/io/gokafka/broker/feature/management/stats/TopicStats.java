@@ -14,10 +14,10 @@ import java.util.function.ToLongFunction;
  */
 public record TopicStats(String name, List<PartitionStats> partitions, DescribeUsage.Traffic rates, boolean isUneven) {
     /** The sum of a value over its partitions. */
-    public long sum(ToLongFunction<PartitionStats> figure) {
+    public long sum(ToLongFunction<PartitionStats> value) {
         long sum = 0;
         for (PartitionStats each : partitions) {
-            sum += figure.applyAsLong(each);
+            sum += value.applyAsLong(each);
         }
         return sum;
     }

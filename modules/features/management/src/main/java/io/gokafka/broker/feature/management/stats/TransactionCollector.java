@@ -27,7 +27,7 @@ public final class TransactionCollector {
     /** Five times the default timeout of Kafka's producers. */
     static final Duration OLD = Duration.ofMinutes(5);
 
-    private static final Duration ANSWER = Duration.ofSeconds(1);
+    private static final Duration RESPONSE = Duration.ofSeconds(1);
     private static final long RECENT_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** A producer, and the broker that listed it. */
@@ -127,7 +127,7 @@ public final class TransactionCollector {
 
     private void ask(BrokerId broker, ListTransactions request, Map<BrokerId, ListTransactions.Result> lists) {
         try {
-            lists.put(broker, peers.ask(broker, request, ANSWER));
+            lists.put(broker, peers.ask(broker, request, RESPONSE));
         } catch (RequestException | InterruptedException _) {
             // The result lists the broker as unanswered.
         }

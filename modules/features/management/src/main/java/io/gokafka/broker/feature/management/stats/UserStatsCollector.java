@@ -82,9 +82,9 @@ public final class UserStatsCollector {
             return Optional.of("is unreachable");
         }
         try {
-            Optional<List<User>> told = source.usersOn(broker.id());
-            told.orElse(List.of()).forEach(user -> users.merge(user.name(), user, UserStatsCollector::combine));
-            return told.isPresent() ? Optional.empty() : Optional.of("is running with metrics=false");
+            Optional<List<User>> reported = source.usersOn(broker.id());
+            reported.orElse(List.of()).forEach(user -> users.merge(user.name(), user, UserStatsCollector::combine));
+            return reported.isPresent() ? Optional.empty() : Optional.of("is running with metrics=false");
         } catch (RequestException _) {
             return Optional.of("is not responding");
         }

@@ -77,7 +77,7 @@ class ClientWorkTest {
                 InstantSource.system());
         String ofAdmin = visits.begin(request("", ""), () -> "admin");
         String first = visits.begin(request("", ""), () -> "greedy");
-        for (int i = 0; i < BrowserSessions.MAX_VISITS; i++) {
+        for (int i = 0; i < BrowserSessions.MAX_SESSIONS; i++) {
             var _ = visits.begin(request("", ""), () -> "greedy");
         }
 

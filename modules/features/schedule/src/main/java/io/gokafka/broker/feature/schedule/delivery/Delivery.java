@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Delivers one partition's due records. A single transaction appends their tombstones to the schedule topic, and the records to the target.
  *
- * <p>Threading: confined to the scheduler's thread, except for {@link #refusal} and {@link #step}; blocks. Errors: {@link
+ * <p>Threading: confined to the scheduler's thread, except for {@link #rejection} and {@link #step}; blocks. Errors: {@link
  * RequestException}, after which the records are still pending.
  */
 final class Delivery {
@@ -38,7 +38,7 @@ final class Delivery {
     private final DeliveryProducer producer;
     private final ReadAhead readAhead;
     private final AtomicLong step = new AtomicLong();
-    private volatile String refusal = "";
+    private volatile String rejection = "";
 
     Delivery(
             DeliveryServices services,
@@ -54,8 +54,8 @@ final class Delivery {
     }
 
     /** Why a record was last rejected. */
-    String refusal() {
-        return refusal;
+    String rejection() {
+        return rejection;
     }
 
     /** Counts the starts and ends of deliveries, so it is odd during one. */
@@ -78,10 +78,10 @@ final class Delivery {
             }
             return records.size();
         } catch (RequestException e) {
-            if (due.size() > 1 || !Target.REFUSALS.contains(e.code())) {
+            if (due.size() > 1 || !Target.REJECTIONS.contains(e.code())) {
                 throw e;
             }
-            refuse(due.getFirst(), e);
+            reject(due.getFirst(), e);
             return 0;
         } finally {
             step.incrementAndGet();
@@ -99,10 +99,10 @@ final class Delivery {
                 partitions.set(target.partitionOf(delivered));
                 accepted.add(record);
             } catch (RequestException e) {
-                if (!Target.REFUSALS.contains(e.code())) {
+                if (!Target.REJECTIONS.contains(e.code())) {
                     throw e;
                 }
-                refuse(record, e);
+                reject(record, e);
             }
         }
         partitions.stream()
@@ -122,9 +122,9 @@ final class Delivery {
         }
     }
 
-    private void refuse(PendingRecord record, RequestException cause) {
-        refusal = "at offset " + record.offset() + ": " + cause.getMessage();
-        waiting.refuse(record);
+    private void reject(PendingRecord record, RequestException cause) {
+        rejection = "at offset " + record.offset() + ": " + cause.getMessage();
+        waiting.reject(record);
     }
 
     /** Returns the records whose keys had no newer record before their tombstones. Commits only if that is all of them. */

@@ -9,12 +9,17 @@ import java.time.Duration;
  * @param delivered how many records this broker has delivered since its election
  * @param lateness how long the earliest pending record has been due
  * @param problem why records are blocked, with the remedy; empty if all is well
- * @param isCopy whether the topic is a read-only mirror, which is not meant to deliver
+ * @param isReadOnlyCopy whether the topic is being mirrored or restored, and so is not meant to deliver
  */
 public record ScheduleStatus(
-        TopicPartition partition, long waiting, long delivered, Duration lateness, String problem, boolean isCopy) {
+        TopicPartition partition,
+        long waiting,
+        long delivered,
+        Duration lateness,
+        String problem,
+        boolean isReadOnlyCopy) {
     /** Whether delivery is waiting for an operator. */
     public boolean isBlocked() {
-        return !isCopy && !problem.isEmpty() && (waiting > 0 || lateness.isPositive());
+        return !isReadOnlyCopy && !problem.isEmpty() && (waiting > 0 || lateness.isPositive());
     }
 }

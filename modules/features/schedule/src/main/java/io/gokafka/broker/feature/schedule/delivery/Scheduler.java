@@ -37,7 +37,7 @@ public final class Scheduler {
     private static final long MAX_SLEEP_MILLIS = 500;
 
     private static final long MAX_BACKOFF_MILLIS = 2000;
-    private static final Duration RETRY_REFUSED = Duration.ofSeconds(30);
+    private static final Duration RETRY_REJECTED = Duration.ofSeconds(30);
 
     /** How long an earlier leader may take to finish its delivery. */
     private static final Duration HANDOVER = Duration.ofSeconds(2);
@@ -59,7 +59,7 @@ public final class Scheduler {
     private long backoffMillis;
     private int maxRecords = MAX_RECORDS;
     private Optional<Target> lastTarget = Optional.empty();
-    private Deadline nextRetry = Deadline.in(RETRY_REFUSED);
+    private Deadline nextRetry = Deadline.in(RETRY_REJECTED);
 
     Scheduler(DeliveryServices services, ClusterImage.PartitionKey key, TopicLog partition) {
         this.services = services;
@@ -106,9 +106,9 @@ public final class Scheduler {
     }
 
     private Optional<String> problem(PendingRecords.Summary summary, long now) {
-        if (summary.refused() > 0) {
-            return Optional.of("the target rejected " + summary.refused() + " of the due records, including the one "
-                    + delivery.refusal());
+        if (summary.rejected() > 0) {
+            return Optional.of("the target rejected " + summary.rejected() + " of the due records, including the one "
+                    + delivery.rejection());
         }
         if (now - summary.earliestUnstable() > NOTABLE_MILLIS) {
             return failure.or(
@@ -209,7 +209,7 @@ public final class Scheduler {
             return MAX_SLEEP_MILLIS;
         }
         Target target = services.targets().find(image, topic.get().configs()).orElseThrow();
-        retryRefused(target);
+        retryRejected(target);
         long now = services.kernel().clock().strictlyReachedMillis();
         deliver(topic.get(), target, waiting.due(now, maxRecords));
         long nextDue = waiting.update().nextDue();
@@ -230,11 +230,11 @@ public final class Scheduler {
         }
     }
 
-    private void retryRefused(Target target) {
+    private void retryRejected(Target target) {
         if (!lastTarget.equals(Optional.of(target)) || nextRetry.passed()) {
-            waiting.retryRefused();
+            waiting.retryRejected();
             lastTarget = Optional.of(target);
-            nextRetry = Deadline.in(RETRY_REFUSED);
+            nextRetry = Deadline.in(RETRY_REJECTED);
         }
     }
 

@@ -87,8 +87,8 @@ public final class IndexBudget {
 
         /** Whether the partition must drop records, for example after this broker has inherited another's partitions. */
         boolean isExceeded() {
-            long most = limit + margin();
-            return inMemory.get() > most && ownInMemory > most / partitions.get();
+            long max = limit + margin();
+            return inMemory.get() > max && ownInMemory > max / partitions.get();
         }
 
         void close() {

@@ -32,7 +32,7 @@ public final class PendingRecords implements AutoCloseable {
      * The state after the last read. Times are in epoch milliseconds, or {@code Long.MAX_VALUE} if there is no such record.
      *
      * @param dropped about how many pending records did not fit in memory
-     * @param refused how many records the target has rejected
+     * @param rejected how many records the target has rejected
      * @param nextDue the earliest due time of the deliverable records
      * @param earliestUnstable the earliest due time of the records that are waiting for a transaction to end
      * @param earliestDue the earliest due time of all records
@@ -41,7 +41,7 @@ public final class PendingRecords implements AutoCloseable {
     public record Summary(
             long waiting,
             long dropped,
-            int refused,
+            int rejected,
             long nextDue,
             long earliestUnstable,
             long earliestDue,
@@ -149,14 +149,14 @@ public final class PendingRecords implements AutoCloseable {
         return new Growth(newKeys - freed, !cancelled.isEmpty());
     }
 
-    /** Leaves a record out of {@link #due} until {@link #retryRefused}. */
-    public void refuse(PendingRecord record) {
-        change(() -> updater.index().refuse(record));
+    /** Leaves a record out of {@link #due} until {@link #retryRejected}. */
+    public void reject(PendingRecord record) {
+        change(() -> updater.index().reject(record));
     }
 
-    /** Undoes each {@link #refuse}. */
-    public void retryRefused() {
-        change(() -> updater.index().releaseRefused());
+    /** Undoes each {@link #reject}. */
+    public void retryRejected() {
+        change(() -> updater.index().releaseRejected());
     }
 
     /** Records a delivery before its tombstones are appended. One of the next three methods must follow. */
@@ -187,7 +187,7 @@ public final class PendingRecords implements AutoCloseable {
         });
     }
 
-    private <T> T current(Function<ScheduleIndex, T> question) throws InterruptedException {
+    private <T> T current(Function<ScheduleIndex, T> request) throws InterruptedException {
         if (!lock.tryLock(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "the partition leader is still loading the schedules; try again");
@@ -201,12 +201,12 @@ public final class PendingRecords implements AutoCloseable {
             summary = new Summary(
                     index.size() + index.dropped(),
                     index.dropped(),
-                    index.refusedCount(),
+                    index.rejectedCount(),
                     index.nextDue(),
                     updater.earliestUnstable(),
                     Math.min(index.earliestDue(), updater.earliestUnstable()),
                     updater.scanned());
-            return question.apply(index);
+            return request.apply(index);
         } finally {
             lock.unlock();
         }

@@ -24,7 +24,7 @@ final class ScheduleIndex {
     private final DueQueue held = new DueQueue();
 
     /** The records that the target currently rejects. */
-    private final DueQueue refused = new DueQueue();
+    private final DueQueue rejected = new DueQueue();
 
     private PendingRecord horizon = NO_HORIZON;
     private long dropped;
@@ -40,8 +40,8 @@ final class ScheduleIndex {
         return dropped;
     }
 
-    int refusedCount() {
-        return refused.size();
+    int rejectedCount() {
+        return rejected.size();
     }
 
     Optional<PendingRecord> find(KeyDigest key) {
@@ -74,7 +74,7 @@ final class ScheduleIndex {
     }
 
     private void remove(PendingRecord record) {
-        if (ready.remove(record) || held.remove(record) || refused.remove(record)) {
+        if (ready.remove(record) || held.remove(record) || rejected.remove(record)) {
             keys.remove(record);
         }
     }
@@ -82,7 +82,7 @@ final class ScheduleIndex {
     /** Keeps a key's record from delivery until {@link #releaseHeld}. Returns whether the index has the key. */
     boolean hold(KeyDigest key) {
         PendingRecord known = keys.get(key);
-        if (known != null && (ready.remove(known) || refused.remove(known))) {
+        if (known != null && (ready.remove(known) || rejected.remove(known))) {
             held.add(known);
         }
         return known != null;
@@ -92,15 +92,15 @@ final class ScheduleIndex {
         held.moveAllTo(ready);
     }
 
-    /** Keeps a record from delivery until {@link #releaseRefused}. */
-    void refuse(PendingRecord record) {
+    /** Keeps a record from delivery until {@link #releaseRejected}. */
+    void reject(PendingRecord record) {
         if (ready.remove(record)) {
-            refused.add(record);
+            rejected.add(record);
         }
     }
 
-    void releaseRefused() {
-        refused.moveAllTo(ready);
+    void releaseRejected() {
+        rejected.moveAllTo(ready);
     }
 
     boolean isReady(PendingRecord record) {
@@ -121,7 +121,7 @@ final class ScheduleIndex {
     }
 
     long earliestDue() {
-        return Math.min(Math.min(nextDue(), horizon.due()), Math.min(earliestHeld(), refused.earliestDue()));
+        return Math.min(Math.min(nextDue(), horizon.due()), Math.min(earliestHeld(), rejected.earliestDue()));
     }
 
     /** The first records that can be delivered at the given time. */
@@ -133,7 +133,7 @@ final class ScheduleIndex {
     /** The first records from a due time and an offset on. Held and rejected records are included. */
     List<PendingRecord> list(long fromTime, long fromOffset, int limit) {
         PriorityQueue<PendingRecord> first = new PriorityQueue<>(PendingRecord.ORDER.reversed());
-        for (DueQueue queue : List.of(ready, held, refused)) {
+        for (DueQueue queue : List.of(ready, held, rejected)) {
             for (PendingRecord record : queue.unordered()) {
                 if (record.compareTo(fromTime, fromOffset) >= 0
                         && (first.size() < limit || PendingRecord.ORDER.compare(record, first.element()) < 0)) {

@@ -33,7 +33,7 @@ public record ScheduleRules(
     /**
      * Returns the number of records that are not tombstones.
      *
-     * @throws RequestException one of {@link Target#REFUSALS} for the first invalid record; another code if the check cannot decide now
+     * @throws RequestException one of {@link Target#REJECTIONS} for the first invalid record; another code if the check cannot decide now
      */
     public int check(RawRecords records) {
         int index = 0;
@@ -42,9 +42,9 @@ public record ScheduleRules(
             try {
                 check(record);
             } catch (IllegalArgumentException e) {
-                throw refusal(ErrorCode.INVALID_RECORD, record, index, e);
+                throw rejection(ErrorCode.INVALID_RECORD, record, index, e);
             } catch (RequestException e) {
-                throw Target.REFUSALS.contains(e.code()) ? refusal(e.code(), record, index, e) : e;
+                throw Target.REJECTIONS.contains(e.code()) ? rejection(e.code(), record, index, e) : e;
             }
             schedules += record.isTombstone() ? 0 : 1;
             index++;
@@ -88,7 +88,7 @@ public record ScheduleRules(
         }
     }
 
-    private RequestException refusal(ErrorCode code, RawRecord record, int index, RuntimeException cause) {
+    private RequestException rejection(ErrorCode code, RawRecord record, int index, RuntimeException cause) {
         ByteBuffer bytes = record.key();
         String key = bytes == null
                 ? ""

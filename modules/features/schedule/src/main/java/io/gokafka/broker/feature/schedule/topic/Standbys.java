@@ -70,7 +70,7 @@ public final class Standbys {
     }
 
     /** Answers {@link ExportState#STANDBY}. Another broker sends an empty part, and gets the age of each confirmation in seconds. */
-    public ExportState.Result answer(ExportState request, RequestContext sender) throws InterruptedException {
+    public ExportState.Result respond(ExportState request, RequestContext sender) throws InterruptedException {
         if (request.part().isEmpty()) {
             cluster.caller(sender, ExportState.class).mustBeBroker();
             Map<String, Integer> ages = new TreeMap<>();

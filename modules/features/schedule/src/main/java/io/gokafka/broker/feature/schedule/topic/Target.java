@@ -16,7 +16,7 @@ import java.util.Set;
 /** The topic that receives a schedule topic's records, according to one metadata image. Thread-safe. */
 public record Target(ClusterImage.Topic topic, TopicConfig config, AppendCheck checks) {
     /** The errors with which a topic rejects a record because of its content. */
-    public static final Set<ErrorCode> REFUSALS = Set.of(ErrorCode.INVALID_RECORD, ErrorCode.RECORD_TOO_LARGE);
+    public static final Set<ErrorCode> REJECTIONS = Set.of(ErrorCode.INVALID_RECORD, ErrorCode.RECORD_TOO_LARGE);
 
     /** The partition of a {@linkplain ScheduleHeaders#delivered delivered} record. */
     public int partitionOf(Record record) {
@@ -29,7 +29,7 @@ public record Target(ClusterImage.Topic topic, TopicConfig config, AppendCheck c
     /**
      * Checks that the target accepts a delivered record. May query the schema registry.
      *
-     * @throws RequestException one of {@link #REFUSALS}; another code if the check cannot decide now
+     * @throws RequestException one of {@link #REJECTIONS}; another code if the check cannot decide now
      */
     public void check(Record record, Duration timeout) {
         if (record.key() == null && config.cleanup().compacts()) {

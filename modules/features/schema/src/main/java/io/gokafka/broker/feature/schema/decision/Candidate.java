@@ -35,7 +35,7 @@ public record Candidate(
     public record OtherForm(SchemaContent content, boolean isAccepted) {}
 
     /** A lookup cannot add an ID, so it accepts the other form. Serializers that do not register schemas rely on this. */
-    public Candidate forLookUp() {
+    public Candidate forLookup() {
         return new Candidate(
                 resolution,
                 content,

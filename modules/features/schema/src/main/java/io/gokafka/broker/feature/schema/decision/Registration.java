@@ -25,7 +25,7 @@ import java.util.Set;
  * @param recoveries how often the cluster has been recovered
  * @param clusterId determines where this registry's own IDs continue after an import
  * @param now in epoch milliseconds
- * @param isCopy whether a link is importing the version, in which case the mode does not apply
+ * @param isImport whether a link is importing the version, in which case the mode does not apply
  */
 public record Registration(
         RegisterSchema request,
@@ -35,7 +35,7 @@ public record Registration(
         int recoveries,
         String clusterId,
         long now,
-        boolean isCopy) {
+        boolean isImport) {
     /** A lost majority may have issued IDs that no survivor knows, and records may carry them. */
     static final int IDS_SKIPPED_BY_RECOVERY = 1_000_000;
 
@@ -75,14 +75,14 @@ public record Registration(
         if (request.id() == 0 || !isImport(state)) {
             candidate.checkValid();
         }
-        if (!isCopy) {
+        if (!isImport) {
             SettingsDecisions.checkWritable(state, subject);
         }
         return isImport(state) ? importVersion(state) : addNextVersion(state);
     }
 
     private boolean isImport(SchemasState state) {
-        return isCopy || SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
+        return isImport || SettingsDecisions.inEffect(state, request.subject()).mode() == SchemaMode.IMPORT;
     }
 
     /** The existing version that makes this request a duplicate. */
@@ -188,7 +188,7 @@ public record Registration(
         }
         SchemaEntry entry = stored.map(schema -> importedAgain(state, schema))
                 .orElseGet(() -> SchemaEntry.added(state, id, candidate.content(), request.guid()));
-        return add(state, entry, version, isCopy ? List.of() : gapAfter(state, id));
+        return add(state, entry, version, isImport ? List.of() : gapAfter(state, id));
     }
 
     /** The other registry keeps assigning IDs after an imported one. A link knows more about that registry, and leaves its own gap. */

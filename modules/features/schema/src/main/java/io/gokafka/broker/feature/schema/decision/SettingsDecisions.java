@@ -87,16 +87,16 @@ public final class SettingsDecisions {
     }
 
     private static <T> Decision<T> change(
-            SchemasState state, String subject, SchemaSettings after, Capacity capacity, T answer) {
+            SchemasState state, String subject, SchemaSettings after, Capacity capacity, T response) {
         SchemaSettings before = state.settings(subject);
         if (after.equals(before)) {
-            return Decision.unchanged(answer);
+            return Decision.unchanged(response);
         }
         if (!subject.equals(SchemaSettings.REGISTRY) && before.equals(SchemaSettings.NONE)) {
             Subjects.checkName(subject);
             capacity.check(state, subject, StoredSchema.bytesOf(subject));
         }
-        return SchemaCodec.decision(List.of(new SchemaRecord.SettingsChanged(subject, after)), answer);
+        return SchemaCodec.decision(List.of(new SchemaRecord.SettingsChanged(subject, after)), response);
     }
 
     /** Rejects a change in a read-only mode. */

@@ -51,7 +51,8 @@ public final class RegistryHandler implements HttpHandler {
             // A base URL with a trailing slash makes clients send paths that start with a double slash.
             List<String> path =
                     request.segments().stream().dropWhile(String::isEmpty).toList();
-            return routes.find(request, path).answer(new RestCall(request, path, request.parameters(), client, broker));
+            return routes.find(request, path)
+                    .respond(new RestCall(request, path, request.parameters(), client, broker));
         } catch (RequestException e) {
             return HttpLogin.withChallenge(RestError.of(e).toAnswer(), request);
         } catch (RestError e) {

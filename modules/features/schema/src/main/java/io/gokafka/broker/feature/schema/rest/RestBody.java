@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record RestBody(Map<?, ? extends @Nullable Object> fields) {
     /** The schema of a registration, a lookup or a check. */
     SchemaDefinition schema() {
-        refuseUnsupported("ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
+        rejectUnsupported("ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
         String text = field("schema", String.class, RestError.INVALID_SCHEMA)
                 .orElseThrow(() -> new RestError(
                         RestError.INVALID_SCHEMA,
@@ -127,7 +127,7 @@ record RestBody(Map<?, ? extends @Nullable Object> fields) {
     }
 
     /** A rule may require a field to be encrypted, so silently dropping it would be worse than rejecting it. */
-    void refuseUnsupported(String... names) {
+    void rejectUnsupported(String... names) {
         for (String name : names) {
             if (!isEmpty(fields.get(name))) {
                 throw new RestError(

@@ -39,13 +39,15 @@ record RestCall(
 
     /** Sends a request to the broker, which checks the client's permissions, and waits for the response. */
     <R extends Response> R ask(Request<R> request) throws InterruptedException {
-        CompletableFuture<R> answer = broker.submit(request, client);
+        CompletableFuture<R> response = broker.submit(request, client);
         try {
-            return answer.get();
+            return response.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RequestException refused ? refused : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof RequestException rejected
+                    ? rejected
+                    : new IllegalStateException(e.getCause());
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 

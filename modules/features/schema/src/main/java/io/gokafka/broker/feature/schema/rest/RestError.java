@@ -34,8 +34,8 @@ final class RestError extends RuntimeException {
     }
 
     /** Clients only retry on status 429 and 500 to 504. */
-    static RestError of(RequestException refused) {
-        int code = switch (refused.code()) {
+    static RestError of(RequestException rejected) {
+        int code = switch (rejected.code()) {
             case UNAUTHENTICATED, SESSION_ENDED -> 40101;
             case SUBJECT_DENIED, CLUSTER_DENIED -> FORBIDDEN;
             case UNKNOWN_SUBJECT -> UNKNOWN_SUBJECT;
@@ -60,10 +60,10 @@ final class RestError extends RuntimeException {
         };
         return new RestError(
                 code,
-                refused.code() == ErrorCode.RECORD_TOO_LARGE
+                rejected.code() == ErrorCode.RECORD_TOO_LARGE
                         ? "the request is too large: requests are limited to 2 MiB, and schemas to "
                                 + SchemaLimits.MAX_TEXT_LENGTH + " characters"
-                        : refused.failure().message());
+                        : rejected.failure().message());
     }
 
     HttpAnswer toAnswer() {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 final class RouteTable {
     /** Handles the requests for one route. */
     interface Route {
-        HttpAnswer answer(RestCall call) throws InterruptedException;
+        HttpAnswer respond(RestCall call) throws InterruptedException;
     }
 
     private record Entry(String method, List<String> pattern, Route route) {

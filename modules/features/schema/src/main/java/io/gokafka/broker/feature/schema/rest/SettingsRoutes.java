@@ -41,7 +41,7 @@ final class SettingsRoutes {
 
     private static HttpAnswer alterConfig(RestCall call) throws InterruptedException {
         RestBody body = call.body();
-        body.refuseUnsupported(
+        body.rejectUnsupported(
                 "alias",
                 "compatibilityGroup",
                 "defaultMetadata",

@@ -47,8 +47,8 @@ public final class SchemaCodec {
     private SchemaCodec() {}
 
     /** A decision that appends these records as one batch. */
-    public static <T> Decision<T> decision(List<? extends SchemaRecord> records, T answer) {
-        return new Decision<>(records.stream().map(SchemaCodec::encode).toList(), answer);
+    public static <T> Decision<T> decision(List<? extends SchemaRecord> records, T response) {
+        return new Decision<>(records.stream().map(SchemaCodec::encode).toList(), response);
     }
 
     static StateRecord encode(SchemaRecord record) {
