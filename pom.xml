@@ -80,6 +80,7 @@
     <!-- modules/console/preact.sh sets this version, and brings the files. -->
     <preact.version>11.3.0</preact.version>
     <htm.version>3.1.1</htm.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jcommander.version>3.0</jcommander.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
@@ -224,6 +225,11 @@
         <groupId>org.jcommander</groupId>
         <artifactId>jcommander</artifactId>
         <version>${jcommander.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

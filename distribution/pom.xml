@@ -116,7 +116,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>jcommander,re2j,lz4-java,snappy-java</excludeArtifactIds>
+              <excludeArtifactIds>jcommander,java-diff-utils,re2j,lz4-java,snappy-java</excludeArtifactIds>
               <outputFile>${project.build.directory}/boot.path</outputFile>
               <pathSeparator>:</pathSeparator>
             </configuration>
@@ -184,6 +184,19 @@
                       exports com.beust.jcommander.defaultprovider;
                       exports com.beust.jcommander.validators;
                       uses com.beust.jcommander.IDefaultProvider;
+                    }
+                  </moduleInfoSource>
+                </module>
+                <module>
+                  <artifact>
+                    <groupId>io.github.java-diff-utils</groupId>
+                    <artifactId>java-diff-utils</artifactId>
+                    <version>${java-diff-utils.version}</version>
+                  </artifact>
+                  <moduleInfoSource>
+                    module io.github.javadiffutils {
+                      exports com.github.difflib;
+                      exports com.github.difflib.patch;
                     }
                   </moduleInfoSource>
                 </module>

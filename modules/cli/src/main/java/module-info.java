@@ -6,6 +6,7 @@
  */
 module io.gokafka.cli {
     requires com.google.gson;
+    requires io.github.javadiffutils;
     requires io.gokafka.api;
     requires io.gokafka.common;
     requires io.gokafka.broker;

@@ -2,6 +2,8 @@ package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.SchemaDefinition;
@@ -15,7 +17,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.schema.LineDiff;
 import io.gokafka.cli.schema.SchemaName;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schemas;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
                 `--reference` apply to the schema in `--file`.
                 """)
 public final class SchemasDiffCommand extends ClientCommand {
+    private static final int CONTEXT_LINES = 3;
+
     @Parameter(
             names = "--file",
             order = 1,
@@ -130,8 +133,7 @@ public final class SchemasDiffCommand extends ClientCommand {
     }
 
     private void show(Side old, Side now, Invocation invocation) {
-        List<String> lines =
-                LineDiff.unified(old.schema().displayText(), now.schema().displayText());
+        List<String> lines = hunks(old.schema().displayText(), now.schema().displayText());
         List<String> backward = reasons(old, now, ParsedSchema.Direction.BACKWARD);
         List<String> forward = reasons(old, now, ParsedSchema.Direction.FORWARD);
         String text = (lines.isEmpty()
@@ -139,6 +141,14 @@ public final class SchemasDiffCommand extends ClientCommand {
                         : "--- " + old.name() + "\n+++ " + now.name() + "\n" + String.join("\n", lines))
                 + "\n\n" + verdict("Backward", now, old, backward) + "\n" + verdict("Forward", old, now, forward);
         output.showLine(invocation.out(), text, () -> new DiffJson(old.name(), now.name(), lines, backward, forward));
+    }
+
+    /** A unified diff without its two header lines. Empty for equal texts. */
+    static List<String> hunks(String old, String now) {
+        List<String> before = old.lines().toList();
+        List<String> diff = UnifiedDiffUtils.generateUnifiedDiff(
+                "", "", before, DiffUtils.diff(before, now.lines().toList()), CONTEXT_LINES);
+        return diff.stream().skip(2).toList();
     }
 
     private static List<String> reasons(Side old, Side now, ParsedSchema.Direction direction) {
