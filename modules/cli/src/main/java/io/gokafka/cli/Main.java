@@ -21,7 +21,7 @@ public final class Main {
     public static void main(String[] args) {
         // Not System.out: it would swallow that nobody reads any more, or that the disk is full.
         Terminal terminal = terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err);
-        System.exit(run(() -> Arguments.typed(args), terminal, new PluginConnector(terminal)));
+        System.exit(run(() -> Arguments.checked(args), terminal, new PluginConnector(terminal)));
     }
 
     /**

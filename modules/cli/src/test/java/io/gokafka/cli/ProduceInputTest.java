@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.cli.error.CliException;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,28 +43,57 @@ class ProduceInputTest {
     }
 
     @Test
-    void carriageReturnsAloneEndLines() {
-        Shell.Result result = produce("x:1\ry:2\r", "--key-separator", ":");
-
-        assertEquals(
-                "x=1\ny=2\n", shell().run("consume", "t", "--format", "%k=%v").out());
-        assertTrue(result.err().contains("uses carriage returns as line endings"), result.err());
+    void byteOrderMarksAndCrlfGiveTheRecordsOfACleanFile() {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            Shell shell = new Shell(new FakeCluster().withTopic("t", 1))
+                    .input("\ufeffa\r\n\r\n\u00e9\ud83d\ude00\r\n".getBytes(charset));
+            assertEquals("", shell.run("produce", "t").err());
+            assertEquals("a\n\n\u00e9\ud83d\ude00\n", shell.run("consume", "t").out(), charset.name());
+        }
     }
 
     @Test
-    void carriageReturnStaysInBinaryInRawInputAndBesideLineFeeds() {
-        assertEquals("", produce("\u0001\rb").err());
-        assertEquals("", produce("a\rb\r", "--raw").err());
-        assertEquals("", produce("a\rb\n").err());
+    void aFileThatIsNotTextIsRejectedWithItsLineAndCause() throws IOException {
+        assertRejected("a\nb\ncaf\u00e9\n".getBytes(ISO_8859_1), "line 3 of FILE is not valid UTF-8 text");
+        assertRejected("abc\n".getBytes(StandardCharsets.UTF_16LE), "line 1 of FILE is not valid UTF-8 text");
+        assertRejected("\ufeffabc\n".getBytes(StandardCharsets.UTF_32LE), "line 1 of FILE is not valid UTF-16LE text");
+        assertRejected("a\rb\r".getBytes(ISO_8859_1), "FILE: line 1 has a carriage return without a line feed");
+        assertRejected("a\r\nb\rc\n".getBytes(ISO_8859_1), "FILE: line 2 has a carriage return without a line feed");
+    }
 
-        assertEquals("\u0001\rb\na\rb\r\na\rb\n", consumed());
+    private void assertRejected(byte[] bytes, String cause) throws IOException {
+        String file = Files.write(folder.resolve("input"), bytes).toString();
+        Shell.Result result = shell().run("produce", "t", "--file", file);
+        assertEquals(1, result.code(), result.err());
+        assertTrue(
+                result.err().contains(cause.replace("FILE", file))
+                        && result.err().contains("--raw"),
+                result.err());
+        assertEquals("", consumed());
+    }
+
+    @Test
+    void invalidTextInAStreamNamesTheLineToResumeFrom() {
+        String err = shell().input("a\nb\ncaf\u00e9\n".getBytes(ISO_8859_1))
+                .run("produce", "t")
+                .err();
+
+        assertTrue(err.endsWith("resume with --from-line 3\n"), err);
+        assertEquals("a\nb\n", consumed());
+    }
+
+    @Test
+    void rawSendsArbitraryBytes() {
+        byte[] bytes = {(byte) 0xff, (byte) 0xfe, 0, '\r', (byte) 0x80, '\r', '\n'};
+
+        assertEquals("", shell().input(bytes).run("produce", "t", "--raw").err());
+        assertArrayEquals(bytes, shell().run("consume", "t").bytes());
     }
 
     @Test
     void jsonOfSeveralLinesIsRefusedBeforeAnythingIsWritten() {
-        for (String text : new String[] {
-            "[\n  {\n    \"n\": 1\n  }\n]\n", "{\r\n  \"n\": 1\r\n}", "[{\"n\":1},\n{\"n\":2}]", "[\r1,\r2\r]"
-        }) {
+        for (String text :
+                new String[] {"[\n  {\n    \"n\": 1\n  }\n]\n", "{\r\n  \"n\": 1\r\n}", "[{\"n\":1},\n{\"n\":2}]"}) {
             Shell.Result result = produce(text);
 
             assertEquals(1, result.code(), text);
@@ -93,7 +125,7 @@ class ProduceInputTest {
 
     @Test
     void oddLinesOfAFileAreToldOnceAndBeforeTheClusterIsAsked() throws IOException {
-        byte[] text = "a\n  \ncaf\u00e9\n \n".getBytes(ISO_8859_1);
+        byte[] text = "a\n  \nb\n \n".getBytes(ISO_8859_1);
         String file = Files.write(folder.resolve("text"), text).toString();
         Shell unreachable = new Shell(_ -> {
             throw CliException.failed("no cluster");
@@ -102,9 +134,9 @@ class ProduceInputTest {
         String before = unreachable.run("produce", "t", "--file", file).err();
         String notes = shell().run("produce", "t", "--file", file).err();
 
-        assertEquals(2, notes.lines().count(), notes);
+        assertEquals(1, notes.lines().count(), notes);
         assertTrue(notes.contains("line 2 of " + file + " contains only whitespace"), notes);
-        assertTrue(notes.contains("line 3 of " + file + " is not valid UTF-8"), notes);
+
         assertTrue(before.startsWith(notes), before);
         assertArrayEquals(text, shell().run("consume", "t").bytes());
     }

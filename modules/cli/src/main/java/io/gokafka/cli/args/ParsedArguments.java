@@ -1,6 +1,7 @@
 package io.gokafka.cli.args;
 
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.text.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

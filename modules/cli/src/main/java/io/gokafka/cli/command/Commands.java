@@ -1,7 +1,7 @@
 package io.gokafka.cli.command;
 
-import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.text.Suggestions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

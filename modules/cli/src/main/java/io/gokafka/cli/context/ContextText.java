@@ -1,8 +1,8 @@
 package io.gokafka.cli.context;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +27,8 @@ public final class ContextText {
         String here =
                 Matcher.quoteReplacement(Path.of("").toAbsolutePath().toString().replace('\\', '/') + "/");
         StringBuilder text = new StringBuilder();
-        for (TextLine line : properties.isPresent() ? TextLine.readAll(properties.get()) : List.<TextLine>of()) {
-            String setting = ValueSlips.withBareKey(line.text());
+        for (String line : properties.isPresent() ? TextFiles.readLines(properties.get()) : List.<String>of()) {
+            String setting = ValueSlips.withBareKey(line);
             if (!ADDRESSES.matcher(setting).matches()) {
                 text.append(FILE.matcher(setting).replaceAll("$1" + here)).append('\n');
             }

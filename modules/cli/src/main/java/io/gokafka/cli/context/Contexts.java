@@ -1,8 +1,8 @@
 package io.gokafka.cli.context;
 
-import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.common.text.Suggestions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.text.InvalidTextException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;
@@ -37,6 +38,7 @@ public record ErrorReport(String message, ExitCode exitCode, boolean isDefect) {
             case CompletionException e when e.getCause() != null -> of(e.getCause());
             case ExecutionException e when e.getCause() != null -> of(e.getCause());
             case UncheckedIOException e when e.getCause() != null -> of(e.getCause());
+            case InvalidTextException e -> report(e.getMessage(), ExitCode.USAGE);
             case IOException e -> report(FileErrors.explain(e), ExitCode.FAILED);
             case InterruptedException e -> report("interrupted", ExitCode.INTERRUPTED);
             case OutOfMemoryError e ->

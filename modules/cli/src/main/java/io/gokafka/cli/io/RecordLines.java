@@ -1,14 +1,11 @@
 package io.gokafka.cli.io;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.text.InvalidTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,17 +14,11 @@ import org.jspecify.annotations.Nullable;
  * blank lines are no records anywhere. For one thread.
  */
 public final class RecordLines {
-    /** What the user is told once, before the first record that it concerns. */
-    private enum Remark {
-        RETURNS,
-        BLANK,
-        NOT_UTF8
-    }
 
-    private final LineReader lines;
+    private final Lines lines;
     private final Form form;
     private final Consumer<String> notes;
-    private final Set<Remark> told = EnumSet.noneOf(Remark.class);
+    private boolean hasNotedBlank;
     private boolean anyText;
     private boolean isJsonLines;
     private boolean isResumed;
@@ -56,7 +47,7 @@ public final class RecordLines {
         this.form = form;
         this.notes = notes;
         try {
-            lines = new LineReader(form.raw() ? in : TextInput.utf8(in), !form.raw());
+            lines = form.raw() ? new RawLines(in) : new TextLines(in, form.source());
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -132,22 +123,14 @@ public final class RecordLines {
         if (!anyText) {
             inspectFirst(line);
         }
-        if (lines.endsLinesWithReturns() && told.add(Remark.RETURNS)) {
-            notes.accept(
-                    form.source()
-                            + " uses carriage returns as line endings, so each one ends a record; use --raw to keep them within a record");
-        }
-        if (isJsonLines && firstRead < number && told.add(Remark.BLANK)) {
+
+        if (!hasNotedBlank && isJsonLines && firstRead < number) {
+            hasNotedBlank = true;
             notes.accept(at(firstRead) + " is blank; blank lines between JSON lines are skipped unless you pass --raw");
         }
-        if (line.length > 0 && form.separator().isEmpty() && isBlank(line) && told.add(Remark.BLANK)) {
+        if (!hasNotedBlank && line.length > 0 && form.separator().isEmpty() && isBlank(line)) {
+            hasNotedBlank = true;
             notes.accept(at(number) + " contains only whitespace; such lines are still written as records");
-        }
-        if (!told.contains(Remark.NOT_UTF8) && !isUtf8(line)) {
-            told.add(Remark.NOT_UTF8);
-            notes.accept(
-                    at(number) + " is not valid UTF-8 and is written unchanged. Convert text first, for example with"
-                            + " iconv -f cp1252 -t utf-8; --raw suppresses this note");
         }
     }
 
@@ -192,17 +175,14 @@ public final class RecordLines {
         return true;
     }
 
-    private static boolean isUtf8(byte[] line) {
-        int bits = 0;
-        for (byte b : line) {
-            bits |= b;
-        }
-        // Decoding replaces what is malformed, so such bytes do not come back.
-        return bits >= 0 || Arrays.equals(line, new String(line, UTF_8).getBytes(UTF_8));
-    }
-
     private byte @Nullable [] read() {
-        byte @Nullable [] line = readAhead == null ? readFromStream() : readAhead;
+        byte @Nullable [] line;
+        try {
+            line = readAhead == null ? readFromStream() : readAhead;
+        } catch (CliException e) {
+            number += 1 - blanks; // the first line that has not been returned, from which the user can resume
+            throw e;
+        }
         readAhead = null;
         number += line == null ? 0 : 1;
         return line;
@@ -217,7 +197,11 @@ public final class RecordLines {
     }
 
     private CliException unreadable(IOException e) {
-        return CliException.failed("cannot read " + form.source() + ": " + e.getMessage(), e);
+        return CliException.failed(
+                e instanceof InvalidTextException
+                        ? e.getMessage() + ", or use --raw to send its bytes unchanged"
+                        : "cannot read " + form.source() + ": " + e.getMessage(),
+                e);
     }
 
     private Line split(byte[] line, byte[] between) {

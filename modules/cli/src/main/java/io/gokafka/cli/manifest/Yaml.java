@@ -1,7 +1,8 @@
 package io.gokafka.cli.manifest;
 
 import io.gokafka.api.config.Quantities;
-import io.gokafka.cli.args.Suggestions;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.common.text.Suggestions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;

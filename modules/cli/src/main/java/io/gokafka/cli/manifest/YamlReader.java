@@ -2,11 +2,11 @@ package io.gokafka.cli.manifest;
 
 import io.gokafka.api.config.Quantities;
 import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.io.TextInput;
 import io.gokafka.cli.text.Amounts;
+import io.gokafka.common.text.TextFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -65,15 +65,17 @@ final class YamlReader {
         parser = new ParserImpl(settings, new StreamReader(settings, text));
     }
 
-    /** Takes UTF-8, UTF-16 and UTF-32. {@code file} is for messages. */
+    /** {@code file} names the input in error messages. */
     static Yaml read(String file, InputStream in) throws IOException {
-        byte[] bytes = TextInput.utf8(in).readNBytes(MAX_BYTES + 1);
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
             throw CliException.usage(file + " is larger than " + Quantities.bytesText(MAX_BYTES)
                     + "; split the file; nothing was changed");
         }
-        String text =
-                new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n").replace('\r', '\n');
+        String text = TextFiles.reader(new ByteArrayInputStream(bytes), file)
+                .readAllAsString()
+                .replace("\r\n", "\n")
+                .replace('\r', '\n');
         try {
             return new YamlReader(file, text).document();
         } catch (MarkedYamlEngineException e) {

@@ -7,8 +7,9 @@ import com.google.gson.JsonPrimitive;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.io.TextInput;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.InvalidTextException;
+import io.gokafka.common.text.TextFiles;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -79,12 +80,17 @@ public final class SchemaFile {
     }
 
     private static String read(String source, InputStream in) throws IOException {
-        byte[] bytes = TextInput.utf8(in).readNBytes(MAX_BYTES + 1);
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
             throw CliException.failed(
                     source + " is too long; a schema may have at most " + SchemaLimits.MAX_TEXT_LENGTH + " characters");
         }
-        String text = Texts.utf8(bytes).orElseThrow(() -> CliException.failed(source + " is not UTF-8 text"));
+        String text;
+        try {
+            text = TextFiles.reader(new ByteArrayInputStream(bytes), source).readAllAsString();
+        } catch (InvalidTextException e) {
+            throw CliException.failed(String.valueOf(e.getMessage()), e);
+        }
         if (text.isBlank()) {
             throw CliException.failed(source + " is empty; expected a schema");
         }

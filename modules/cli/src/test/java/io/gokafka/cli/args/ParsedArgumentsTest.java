@@ -2,6 +2,7 @@ package io.gokafka.cli.args;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.common.text.Suggestions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

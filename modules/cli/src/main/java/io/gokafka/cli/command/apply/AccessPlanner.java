@@ -170,7 +170,7 @@ record AccessPlanner(PlanContext context) {
 
     private static String read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            String password = UsersPasswordCommand.firstLine(in);
+            String password = UsersPasswordCommand.firstLine(in, file.toString());
             if (password.isEmpty()) {
                 throw CliException.usage("the first line of " + file + " is empty; it must contain the password");
             }

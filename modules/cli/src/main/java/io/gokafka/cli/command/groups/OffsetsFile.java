@@ -1,11 +1,12 @@
 package io.gokafka.cli.command.groups;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.broker.admin.GroupReset;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -21,19 +22,20 @@ final class OffsetsFile {
     /** Throws {@link CliException} with the line of a mistake. */
     static Map<TopicPartition, Long> read(Path file) throws IOException {
         Map<TopicPartition, Long> offsets = new TreeMap<>();
-        for (TextLine line : TextLine.readAll(file)) {
-            String text = line.text().replace("\"", "").strip();
+        List<String> lines = TextFiles.readLines(file);
+        for (int number = 1; number <= lines.size(); number++) {
+            String text = lines.get(number - 1).replace("\"", "").strip();
             if (SKIPPED.matcher(text).matches()) {
                 continue;
             }
             Matcher fields = LINE.matcher(text);
             if (!fields.matches()) {
-                throw CliException.usage("line " + line.number() + " of " + file
+                throw CliException.usage("line " + number + " of " + file
                         + " must have the form TOPIC,PARTITION,OFFSET, such as orders,0,1200; nothing was changed");
             }
             TopicPartition where = new TopicPartition(fields.group(1), Integer.parseInt(fields.group(2)));
             if (offsets.put(where, Long.parseLong(fields.group(3))) != null) {
-                throw CliException.usage("line " + line.number() + " of " + file + " is a duplicate entry for " + where
+                throw CliException.usage("line " + number + " of " + file + " is a duplicate entry for " + where
                         + "; nothing was changed");
             }
         }

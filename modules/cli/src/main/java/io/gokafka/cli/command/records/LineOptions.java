@@ -38,7 +38,7 @@ final class LineOptions {
             names = "--raw",
             order = 8,
             description =
-                    "Send each line's bytes unchanged, including byte order marks, UTF-16, carriage returns and trailing blank lines")
+                    "Send each line's bytes unchanged, including binary data, byte order marks, carriage returns and trailing blank lines")
     private boolean raw;
 
     @Parameter(

@@ -47,17 +47,15 @@ import org.jspecify.annotations.Nullable;
                 hash](docs/guides/producing-and-consuming.md#keys-and-partitions). Records without a key fill one batch
                 at a time.
 
-                Lines end with LF or CRLF, which is optional on the last line. A byte order mark is stripped, and
-                UTF-16 and UTF-32 are converted to UTF-8. UTF-16 without a mark is detected if the text is mostly
-                Latin. An empty line produces an empty record, except at the end of the input or with
-                `--key-separator`, where it is skipped. The command also prints a note in the following cases; `--raw`
-                disables all of this handling:
+                The input must be UTF-8, or UTF-16 with a byte order mark, and is written as UTF-8 without the mark. Lines
+                end with LF or CRLF, which is optional on the last line. `--raw` instead sends each line's bytes
+                unchanged, and disables these rules:
 
-                - If the text contains CR but no LF, each CR ends a line.
+                - Other encodings, NUL bytes and a CR without an LF are errors that name the line.
                 - A multiline JSON array or object is rejected. Use `jq -c '.[]'` to put each element on its own line.
-                - Blank lines are skipped if the first line is a JSON object or array.
-                - In other text, a line of spaces is a record.
-                - Bytes that are not valid UTF-8 are written unchanged.
+                - An empty line is an empty record, except at the end of the input or with `--key-separator`.
+                - Blank lines are skipped if the first line is a JSON object or array. In other text, a line of spaces
+                  is a record. The command prints a note in both cases.
 
                 After a failure, the command reports how many records were acknowledged and, if known, the line to
                 resume from. A `--file` of up to 64 MiB is validated before anything is written.

@@ -9,11 +9,12 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.io.TextLines;
 import io.gokafka.client.GokafkaClient;
-import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -78,11 +79,11 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
     private String password(Terminal terminal) throws IOException {
         if (!file.equals("-")) {
             try (InputStream in = Files.newInputStream(Path.of(file))) {
-                return firstLine(in);
+                return firstLine(in, file);
             }
         }
         if (terminal.source() != Terminal.Source.KEYBOARD) {
-            return firstLine(terminal.in());
+            return firstLine(terminal.in(), "standard input");
         }
         Console console = System.console();
         if (console != null) {
@@ -90,7 +91,7 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
         }
         terminal.err().print("Password (visible as you type because output is redirected): ");
         terminal.err().flush();
-        return firstLine(terminal.in());
+        return firstLine(terminal.in(), "standard input");
     }
 
     private static String typed(Console console) {
@@ -101,18 +102,18 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
         return new String(password);
     }
 
-    /** The password in a file; may be empty. Throws {@link CliException} for bytes that are no password. */
-    public static String firstLine(InputStream in) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = in.read();
-                next >= 0 && next != '\n' && next != '\r' && line.size() <= MAX_BYTES;
-                next = in.read()) {
-            line.write(next);
+    /** Reads a password, which may be empty. {@code name} names the input in error messages. */
+    public static String firstLine(InputStream in, String name) throws IOException {
+        Reader text = TextLines.decode(in, name);
+        StringBuilder password = new StringBuilder();
+        for (int next = text.read();
+                next >= 0 && next != '\n' && next != '\r' && password.length() <= MAX_BYTES;
+                next = text.read()) {
+            password.append((char) next);
         }
-        String password = line.toString(UTF_8).replaceFirst("^\uFEFF", "");
-        if (line.size() > MAX_BYTES || password.contains("\0") || password.contains("\uFFFD")) {
-            throw CliException.usage("the password must be UTF-8 text of at most " + MAX_BYTES + " bytes");
+        if (password.toString().getBytes(UTF_8).length > MAX_BYTES) {
+            throw CliException.usage("the password in " + name + " is longer than " + MAX_BYTES + " bytes");
         }
-        return password;
+        return password.toString();
     }
 }

@@ -16,29 +16,18 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class LineReaderTest {
+class RawLinesTest {
     @Test
     void linesEndAtLineFeedsAndNothingElse() throws IOException {
-        assertEquals(List.of("a\r", "", "b\u000b\u2028c", " "), lines("a\r\n\nb\u000b\u2028c\n ", false));
-    }
-
-    @Test
-    void carriageReturnsBelongToLineEndsOfText() throws IOException {
-        assertEquals(List.of("a", "", "b\rc\r", "d\r"), lines("a\r\n\r\nb\rc\r\r\nd\r", true));
-    }
-
-    @Test
-    void textWithCarriageReturnsAloneMayBeLargerThanTheLongestLine() throws IOException {
-        String line = "x".repeat(1 << 20) + "\r";
-        assertEquals(40, lines(line.repeat(40), true).size());
+        assertEquals(List.of("a\r", "", "b\u000b\u2028c", " "), lines("a\r\n\nb\u000b\u2028c\n "));
     }
 
     @Test
     void lastLineNeedsNoLineFeed() throws IOException {
-        assertEquals(List.of("a", "b"), lines("a\nb", false));
-        assertEquals(List.of("a", "b"), lines("a\nb\n", false));
-        assertEquals(List.of(""), lines("\n", false));
-        assertEquals(List.of(), lines("", false));
+        assertEquals(List.of("a", "b"), lines("a\nb"));
+        assertEquals(List.of("a", "b"), lines("a\nb\n"));
+        assertEquals(List.of(""), lines("\n"));
+        assertEquals(List.of(), lines(""));
     }
 
     @Test
@@ -49,7 +38,7 @@ class LineReaderTest {
         bytes[bytes.length - 1] = '\n';
 
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        LineReader reader = new LineReader(inPieces(bytes, random), false);
+        RawLines reader = new RawLines(inPieces(bytes, random));
         for (byte[] line = reader.next(); line != null; line = reader.next()) {
             joined.write(line);
             joined.write('\n');
@@ -60,20 +49,18 @@ class LineReaderTest {
 
     @Test
     void longLineGrowsTheBufferUpToALimit() throws IOException {
-        byte[] allowed = new byte[LineReader.MAX_LINE_BYTES];
-        LineReader reader = new LineReader(new ByteArrayInputStream(allowed), false);
+        byte[] allowed = new byte[Lines.MAX_LENGTH];
+        RawLines reader = new RawLines(new ByteArrayInputStream(allowed));
         byte[] line = reader.next();
         assertEquals(allowed.length, line == null ? -1 : line.length);
         assertNull(reader.next());
 
-        LineReader endless = new LineReader(
-                new InputStream() {
-                    @Override
-                    public int read() {
-                        return 'x';
-                    }
-                },
-                false);
+        RawLines endless = new RawLines(new InputStream() {
+            @Override
+            public int read() {
+                return 'x';
+            }
+        });
         IOException failure = assertThrows(IOException.class, endless::next);
         assertTrue(String.valueOf(failure.getMessage()).startsWith("line 1 is longer than 32 MiB"));
     }
@@ -87,8 +74,8 @@ class LineReaderTest {
         };
     }
 
-    private static List<String> lines(String text, boolean isText) throws IOException {
-        LineReader reader = new LineReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), isText);
+    private static List<String> lines(String text) throws IOException {
+        RawLines reader = new RawLines(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         List<String> lines = new ArrayList<>();
         for (byte[] line = reader.next(); line != null; line = reader.next()) {
             lines.add(new String(line, StandardCharsets.UTF_8));
