@@ -3,6 +3,7 @@ package io.gokafka.cli.context;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.common.text.Suggestions;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ public record Contexts(Path folder) {
         try {
             Path file = folder.resolve(CURRENT);
             return Files.exists(file)
-                    ? Optional.of(Files.readString(file).strip()).filter(name -> !name.isEmpty())
+                    ? Optional.of(TextFiles.read(file).strip()).filter(name -> !name.isEmpty())
                     : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

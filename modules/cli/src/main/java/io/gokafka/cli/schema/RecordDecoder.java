@@ -10,6 +10,7 @@ import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.search.DataFormat;
 import io.gokafka.cli.text.Decoding;
 import io.gokafka.client.SchemaCodec;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,9 +26,9 @@ public final class RecordDecoder {
     private static final int MAX_REMEMBERED = 10_000;
 
     /** An id may be imported while a topic is followed. */
-    private static final long FORGOTTEN_AFTER_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
-    private record Unusable(Decoding.Failed why, long since) {}
+    private record Unusable(Decoding.Failed why, Deadline retry) {}
 
     private final Supplier<SchemaCodec> codec;
     private final Optional<DataFormat> keys;
@@ -73,7 +74,7 @@ public final class RecordDecoder {
     private Decoding bySchema(FramedBytes bytes) {
         SchemaKey schema = bytes.schema();
         Unusable known = unusable.get(schema);
-        if (known != null && System.nanoTime() - known.since() < FORGOTTEN_AFTER_NANOS) {
+        if (known != null && !known.retry().passed()) {
             return known.why();
         }
         try {
@@ -97,7 +98,7 @@ public final class RecordDecoder {
             unusable.clear();
         }
         Decoding.Failed why = new Decoding.Failed(schema, reason);
-        unusable.put(schema, new Unusable(why, System.nanoTime()));
+        unusable.put(schema, new Unusable(why, Deadline.in(RETRY_AFTER)));
         return why;
     }
 }

@@ -11,6 +11,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,10 +58,8 @@ record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions 
 
     /** After the wait, the brokers refuse the topic themselves. */
     private void awaitBrokers(int wanted, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        for (int look = 0;
-                wanted > 1 && client.brokers().list().size() < wanted && System.nanoTime() - deadline < 0;
-                look++) {
+        Deadline deadline = Deadline.in(timeout);
+        for (int look = 0; wanted > 1 && client.brokers().list().size() < wanted && !deadline.passed(); look++) {
             if (look == 0) {
                 remarks.warn("the file requires " + wanted + " brokers; waiting up to " + Amounts.span(timeout));
             }

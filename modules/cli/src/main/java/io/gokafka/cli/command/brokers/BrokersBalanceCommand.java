@@ -10,6 +10,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.Balance;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,8 +113,8 @@ public final class BrokersBalanceCommand extends ClientCommand {
 
     /** Leadership follows the preferred leaders some seconds later, or never if the brokers' settings say so. */
     private static void awaitLeaders(GokafkaClient client) throws InterruptedException {
-        long deadline = System.nanoTime() + LEADERS_FOLLOW.toNanos();
-        while (System.nanoTime() - deadline < 0
+        Deadline deadline = Deadline.in(LEADERS_FOLLOW);
+        while (!deadline.passed()
                 && client.brokers().cluster().topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .anyMatch(BrokersBalanceCommand::awaitsPreferredLeader)) {

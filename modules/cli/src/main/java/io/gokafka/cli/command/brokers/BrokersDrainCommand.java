@@ -14,6 +14,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class BrokersDrainCommand extends ClientCommand {
 
     private static Led awaitHandover(GokafkaClient client, BrokerId id) throws InterruptedException {
         long fewest = Long.MAX_VALUE;
-        long deadline = 0;
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             Led led = Led.by(id, client.brokers().cluster(), client.partitions().moving());
             if (led.movable() == 0) {
@@ -100,8 +101,8 @@ public final class BrokersDrainCommand extends ClientCommand {
             }
             if (led.movable() < fewest) {
                 fewest = led.movable();
-                deadline = System.nanoTime() + TIMEOUT.toNanos();
-            } else if (System.nanoTime() - deadline > 0) {
+                deadline = Deadline.in(TIMEOUT);
+            } else if (deadline.passed()) {
                 throw CliException.failed(
                         "broker " + id + " is drained, but still leads "
                                 + Amounts.plural(led.movable(), "partition")

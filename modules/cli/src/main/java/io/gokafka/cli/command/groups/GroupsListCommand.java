@@ -11,6 +11,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -57,11 +58,10 @@ public final class GroupsListCommand extends ClientCommand {
 
     private List<Row> withLag(
             Invocation invocation, OutageWarnings outages, LagReader reader, List<ListGroups.Group> groups) {
-        long deadline = System.nanoTime() + connection.timeout().orElse(FOR_LAG).toNanos();
+        Deadline deadline = Deadline.in(connection.timeout().orElse(FOR_LAG));
         List<Row> rows = ClusterAccess.each(
-                groups,
-                group -> new Row(group, System.nanoTime() - deadline < 0 ? reader.total(group) : OptionalLong.empty()));
-        if (System.nanoTime() - deadline >= 0) {
+                groups, group -> new Row(group, !deadline.passed() ? reader.total(group) : OptionalLong.empty()));
+        if (deadline.passed()) {
             invocation.warnIncomplete("timed out fetching lag for some groups; increase --timeout or pass --no-lag");
         }
         outages.unanswered("group", reader.incomplete());

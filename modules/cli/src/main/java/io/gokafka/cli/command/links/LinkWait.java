@@ -3,6 +3,7 @@ package io.gokafka.cli.command.links;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.common.text.TerminalText;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -19,14 +20,14 @@ record LinkWait(Invocation invocation, Duration deadline) {
      * @param waitsFor what a look still waits for, a line for each thing; empty to end the wait
      */
     <T> T until(Supplier<T> look, Function<T, List<String>> waitsFor) throws InterruptedException {
-        long began = System.nanoTime();
+        Deadline end = Deadline.in(deadline);
         for (long looks = 1; ; looks++) {
             T now = look.get();
             List<String> lines = waitsFor.apply(now);
             if (lines.isEmpty()) {
                 return now;
             }
-            if (System.nanoTime() - began >= deadline.toNanos()) {
+            if (end.passed()) {
                 tell("gokafka: timed out after " + Amounts.span(deadline) + "; use --deadline to wait longer");
                 return now;
             }

@@ -6,6 +6,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.client.Consumer;
 import io.gokafka.client.ConsumerRecord;
 import io.gokafka.client.RebalanceListener;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,14 +20,14 @@ import java.util.Set;
  * flushed before each commit, so that a crash can only repeat records, not lose them. For one thread.
  */
 final class GroupCommits implements RebalanceListener {
-    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Consumer consumer;
     private final boolean enabled;
     private final Runnable flush;
     private final Map<TopicPartition, Long> next = new HashMap<>();
     private final Set<TopicPartition> started = new HashSet<>();
-    private long last = System.nanoTime();
+    private Deadline due = Deadline.in(INTERVAL);
     private boolean isMember;
 
     GroupCommits(Consumer consumer, boolean enabled, Runnable flush) {
@@ -68,13 +69,13 @@ final class GroupCommits implements RebalanceListener {
     }
 
     void commitWhenDue() {
-        if (!next.isEmpty() && System.nanoTime() - last >= INTERVAL_NANOS) {
+        if (!next.isEmpty() && due.passed()) {
             commit();
         }
     }
 
     void commit() {
-        last = System.nanoTime();
+        due = Deadline.in(INTERVAL);
         if (next.isEmpty()) {
             return;
         }

@@ -14,6 +14,7 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
 import io.gokafka.client.Receipt;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,15 +51,15 @@ final class QueueReading {
         prepare(start);
         try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(options.group(), topic))) {
             invocation.stop().onStop(() -> stop(worker), Duration.ofSeconds(10));
-            long idleSince = System.nanoTime();
+            Deadline idle = Deadline.in(MAX_IDLE);
             while (!isStopped && !sink.isFull()) {
                 List<Delivery> deliveries = worker.receive((int) Math.min(BATCH, sink.room()), WAIT);
                 if (!deliveries.isEmpty()) {
                     hand(deliveries);
-                    idleSince = System.nanoTime();
+                    idle = Deadline.in(MAX_IDLE);
                 } else if (!follow && isDrained()) {
                     return;
-                } else if (!follow && System.nanoTime() - idleSince > MAX_IDLE.toNanos()) {
+                } else if (!follow && idle.passed()) {
                     warnOfUnfinishedRecords();
                     return;
                 }

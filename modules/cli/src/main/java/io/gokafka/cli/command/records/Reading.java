@@ -14,6 +14,7 @@ import io.gokafka.cli.text.StartPosition;
 import io.gokafka.client.Consumer;
 import io.gokafka.client.ConsumerRecord;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ final class Reading {
     private final List<PartitionEnds.End> blocked = new ArrayList<>();
     private final Set<TopicPartition> finished = new HashSet<>();
     private List<TopicPartition> wanted = List.of();
-    private long assignedAt = System.nanoTime();
+    private Deadline assignmentDeadline = Deadline.in(ASSIGNMENT_TIMEOUT);
     private volatile boolean stopped;
 
     /**
@@ -242,8 +243,8 @@ final class Reading {
     private boolean atEnd() {
         Set<TopicPartition> assigned = consumer.assignment();
         if (!assigned.isEmpty()) {
-            assignedAt = System.nanoTime();
-        } else if (System.nanoTime() - assignedAt > ASSIGNMENT_TIMEOUT.toNanos()) {
+            assignmentDeadline = Deadline.in(ASSIGNMENT_TIMEOUT);
+        } else if (assignmentDeadline.passed()) {
             throw CliException.failed("no partitions were assigned within " + ASSIGNMENT_TIMEOUT.toSeconds()
                     + " s; the group may have more members than partitions; see 'gokafka groups describe'");
         }

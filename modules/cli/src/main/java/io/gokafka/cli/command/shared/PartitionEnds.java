@@ -5,6 +5,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.client.Topics;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,8 +41,8 @@ public record PartitionEnds(Topics topics, Isolation isolation) {
     /** The current ends. Gives the transactions that are open now a moment to finish. */
     public List<End> of(Collection<TopicPartition> partitions) {
         List<End> ends = ClusterAccess.each(partitions, this::now);
-        long deadline = System.nanoTime() + COMMIT_WAIT.toNanos();
-        while (ends.stream().anyMatch(End::isBlocked) && System.nanoTime() - deadline < 0) {
+        Deadline deadline = Deadline.in(COMMIT_WAIT);
+        while (ends.stream().anyMatch(End::isBlocked) && !deadline.passed()) {
             LockSupport.parkNanos(COMMIT_CHECK.toNanos());
             ends = ClusterAccess.each(ends, end -> end.isBlocked() ? upTo(end.partition(), end.highWatermark()) : end);
         }

@@ -6,6 +6,7 @@ import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.time.Deadline;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,18 +23,18 @@ final class NewTopic {
 
     private final GokafkaClient client;
     private final PrintStream err;
-    private final long start = System.nanoTime();
-    private final Optional<Duration> asked;
+    private final Deadline quiet = Deadline.in(QUIET);
+    private final Optional<Deadline> deadline;
 
     /**
      * For one topic, whose creation begins now.
      *
-     * @param asked how long the user wants to wait for all of it, if he has said so
+     * @param timeout how long the user wants to wait for all of it, if he has said so
      */
-    NewTopic(GokafkaClient client, PrintStream err, Optional<Duration> asked) {
+    NewTopic(GokafkaClient client, PrintStream err, Optional<Duration> timeout) {
         this.client = client;
         this.err = err;
-        this.asked = asked;
+        deadline = timeout.map(Deadline::in);
     }
 
     /** How many partitions have no leader. */
@@ -45,17 +46,17 @@ final class NewTopic {
     Metadata.Topic await(Metadata.Topic created) throws InterruptedException {
         Metadata.Topic topic = created;
         long missing = withoutLeader(topic);
-        long lastNews = System.nanoTime();
+        Deadline stalled = Deadline.in(STANDSTILL);
         long pause = FIRST_PAUSE_MILLIS;
         boolean shown = false;
-        while (missing > 0 && !isTimeUp(lastNews)) {
+        while (missing > 0 && !deadline.orElse(stalled).passed()) {
             TimeUnit.MILLISECONDS.sleep(pause);
             pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
             topic = described(topic);
             long now = withoutLeader(topic);
-            lastNews = now < missing ? System.nanoTime() : lastNews;
+            stalled = now < missing ? Deadline.in(STANDSTILL) : stalled;
             missing = now;
-            if (Terminal.errorIsScreen() && System.nanoTime() - start > QUIET.toNanos()) {
+            if (Terminal.errorIsScreen() && quiet.passed()) {
                 err.print("\r" + (topic.partitions().size() - missing) + " of "
                         + Amounts.plural(topic.partitions().size(), "partition") + " ready ");
                 err.flush();
@@ -67,11 +68,6 @@ final class NewTopic {
             err.flush();
         }
         return topic;
-    }
-
-    private boolean isTimeUp(long lastNews) {
-        long now = System.nanoTime();
-        return asked.map(time -> now - start > time.toNanos()).orElse(now - lastNews > STANDSTILL.toNanos());
     }
 
     /** The topic is there, whatever becomes of the question. */

@@ -6,6 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.Topics;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ final class PartitionOffsets {
      * @param atMost how long to wait for all together
      */
     static List<TopicViews.Offsets> of(Topics topics, Metadata.Topic topic, Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
+        Deadline deadline = Deadline.in(atMost);
         ExecutorService executor =
                 Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory());
         try {
@@ -47,9 +48,9 @@ final class PartitionOffsets {
         }
     }
 
-    private static TopicViews.Offsets await(Future<TopicViews.Offsets> answer, long deadline) {
+    private static TopicViews.Offsets await(Future<TopicViews.Offsets> answer, Deadline deadline) {
         try {
-            return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return answer.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | CancellationException e) {
             return TopicViews.Offsets.UNKNOWN;
         } catch (InterruptedException e) {
