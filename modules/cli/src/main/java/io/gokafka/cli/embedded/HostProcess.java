@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 public final class HostProcess {
     private HostProcess() {}
 
-    /** The one argument is the folder that holds {@code plugins}. */
-    public static void main(String[] args) {
+    /** Serves commands until standard input ends, and then exits the JVM. {@code home} contains {@code plugins}. */
+    public static void run(Path home) {
         PrintStream answers = System.out;
         System.setOut(System.err);
-        TestHost host = new TestHost(Path.of(args[0]));
+        TestHost host = new TestHost(home);
         answers.println("0 ok");
         answers.flush();
         try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {

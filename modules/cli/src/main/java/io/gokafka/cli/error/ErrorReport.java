@@ -7,6 +7,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.TransportException;
+import io.gokafka.cli.local.BrokerFailedException;
+import io.gokafka.cli.local.LaunchException;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.common.text.InvalidTextException;
 import java.io.IOException;
@@ -32,6 +34,11 @@ public record ErrorReport(String message, ExitCode exitCode, boolean isDefect) {
             case ConfigException e
             when e.getCause() instanceof OperationTimeoutException -> report(e.getMessage(), ExitCode.UNREACHABLE);
             case ConfigException e -> report(e.getMessage(), ExitCode.USAGE);
+            case LaunchException e -> report(e.getMessage(), ExitCode.FAILED);
+            case BrokerFailedException e ->
+                report(
+                        "the broker stopped: " + of(e.failure()).message() + "; see the log above for details",
+                        ExitCode.FAILED);
             case SchemaException e -> report(e.getMessage(), ExitCode.FAILED);
             case StorageException e -> report(FileErrors.withCause(e), ExitCode.FAILED);
             case TransportException e -> report(e.getMessage(), ExitCode.FAILED);

@@ -10,22 +10,21 @@ import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.plugin.Plugins;
-import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.error.ErrorReport;
-import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.io.StopSignal;
-import io.gokafka.cli.io.Terminal;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.logging.LogRecord;
 import java.util.stream.Collectors;
 
@@ -40,33 +39,36 @@ public final class BrokerProcess {
     /** Not static: the first logger fixes the JDK's log manager, so {@link #configureLogging} must come before it. */
     private final System.Logger log = System.getLogger(BrokerProcess.class.getName());
 
-    private final Terminal terminal;
-    private final StopSignal stop;
+    private final Map<String, String> environment;
+    private final Consumer<String> out;
+    private final BiConsumer<Runnable, Duration> onStop;
     private final CountDownLatch signalled = new CountDownLatch(1);
 
-    /** A broker that has not been started yet. */
-    public BrokerProcess(Terminal terminal, StopSignal stop) {
-        this.terminal = terminal;
-        this.stop = stop;
+    /**
+     * Creates a broker that has not started yet.
+     *
+     * @param out prints a line to standard output, and flushes it
+     * @param onStop registers what to run on SIGTERM or Ctrl-C, and how long the process then waits for {@link #run} to return
+     */
+    public BrokerProcess(Map<String, String> environment, Consumer<String> out, BiConsumer<Runnable, Duration> onStop) {
+        this.environment = environment;
+        this.out = out;
+        this.onStop = onStop;
     }
 
     /** To be called before the broker's classes are used, as they begin to log when they are loaded. */
-    public static void configureLogging(Terminal terminal) {
-        BrokerLog.configure(terminal.err(), terminal.variable("GOKAFKA_DEBUG").isPresent());
+    public static void configureLogging(PrintStream err, boolean debug) {
+        BrokerLog.configure(err, debug);
     }
 
     /**
-     * Starts the broker, says so when it serves requests, and returns when it has stopped.
+     * Starts the broker, announces when it is ready, and returns once it has stopped.
      *
-     * @param source where the configuration is from, for people
+     * @param source where the configuration came from, for the log
+     * @param standIn present if the configuration was translated from Kafka's
+     * @throws BrokerFailedException if the broker stopped because of an error
      */
-    public ExitCode run(LoadedConfig config, String source) throws InterruptedException {
-        return run(config, source, Optional.empty());
-    }
-
-    /** The same, perhaps with a configuration that was translated from Kafka's. */
-    public ExitCode run(LoadedConfig config, String source, Optional<KafkaStandIn> standIn)
-            throws InterruptedException {
+    public void run(LoadedConfig config, String source, Optional<KafkaStandIn> standIn) throws InterruptedException {
         boolean isJson = config.settings().get(MonitoringKeys.LOG_FORMAT) == LineFormat.JSON;
         if (isJson) {
             BrokerLog.writeJson();
@@ -76,7 +78,7 @@ public final class BrokerProcess {
         HeapHeadroom.start();
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
-            new KafkaLeftovers(standIn.isPresent() ? Map.of() : terminal.environment())
+            new KafkaLeftovers(standIn.isPresent() ? Map.of() : environment)
                     .check(config.settings(), data, !Broker.isMember(data))
                     .forEach(warning -> log.log(System.Logger.Level.WARNING, warning));
             log.log(System.Logger.Level.INFO, "Configuration: {0}; data directory: {1}", source, data);
@@ -89,7 +91,7 @@ public final class BrokerProcess {
         Duration handover = BrokerConfig.from(config.settings()).shutdownTimeout();
         // Beside the hook's thread: a close that never ended would keep the process, and with it the ports and the data
         // directory.
-        stop.onStop(
+        onStop.accept(
                 () -> Thread.ofPlatform().daemon().name("closing").start(() -> close(broker)), handover.plus(MARGIN));
         URI console = broker.console();
         try {
@@ -105,8 +107,7 @@ public final class BrokerProcess {
                 if (console.getQuery() != null) {
                     log.log(System.Logger.Level.INFO, "Web console: {0}", console);
                 }
-                lines.forEach(line -> terminal.out().line(isJson ? asJson(line) : line));
-                terminal.out().flush();
+                lines.forEach(line -> out.accept(isJson ? asJson(line) : line));
             }
             broker.terminated().get();
             BrokerLog.flush();
@@ -115,17 +116,16 @@ public final class BrokerProcess {
             broker.close();
             BrokerLog.flush();
             if (!idles(broker)) {
-                throw stopped(e);
+                throw new BrokerFailedException(Objects.requireNonNullElse(e.getCause(), e));
             }
         }
         if (idles(broker)) {
             RemovedBroker.idle(BrokerConfig.from(config.settings()).listeners().http(), signalled);
         }
-        return ExitCode.OK;
     }
 
     private boolean idles(Broker broker) {
-        return broker.isRemoved() && terminal.variable(RemovedBroker.VARIABLE).equals(Optional.of("true"));
+        return broker.isRemoved() && "true".equals(environment.get(RemovedBroker.VARIABLE));
     }
 
     private void close(Broker broker) {
@@ -174,11 +174,5 @@ public final class BrokerProcess {
         return "gokafka " + Broker.version() + ": broker " + info.id() + READY + addresses + ", data in "
                 + broker.dataDirectory() + "; stop it with Ctrl-C or kill "
                 + ProcessHandle.current().pid();
-    }
-
-    private static CliException stopped(ExecutionException e) {
-        Throwable fault = e.getCause() == null ? e : e.getCause();
-        String reason = ErrorReport.of(fault).message();
-        return CliException.failed("the broker stopped: " + reason + "; see the log above for details", fault);
     }
 }

@@ -3,7 +3,6 @@ package io.gokafka.cli.local;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.KafkaTranslation;
-import io.gokafka.cli.error.CliException;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -37,7 +36,7 @@ public final class KafkaStandIn {
             return READY;
         } catch (RequestException e) {
             broker.close();
-            throw CliException.failed("cannot apply the Kafka settings "
+            throw new LaunchException("cannot apply the Kafka settings "
                     + String.join(", ", new TreeSet<>(defaults.keySet())) + ": " + e.getMessage());
         }
     }

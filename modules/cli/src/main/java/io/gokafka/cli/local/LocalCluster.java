@@ -1,6 +1,5 @@
 package io.gokafka.cli.local;
 
-import io.gokafka.cli.error.CliException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -56,7 +55,7 @@ public final class LocalCluster {
     /**
      * Starts the brokers and waits until they are ready. There is no time limit: a busy machine or a long recovery is no failure.
      *
-     * @throws CliException when a broker ends before all are ready
+     * @throws LaunchException when a broker ends before all are ready
      */
     public void start() throws IOException, InterruptedException {
         List<Node> members = nodes.stream().filter(Node::isMember).toList();
@@ -151,7 +150,7 @@ public final class LocalCluster {
         for (ChildBroker child : childrenNow()) {
             if (!child.isAlive()) {
                 child.awaitEnd(Duration.ZERO); // its last lines come before the error
-                throw CliException.failed(child.node().id() + " exited with code "
+                throw new LaunchException(child.node().id() + " exited with code "
                         + child.ended().join() + " before the cluster was ready; see the lines starting with '"
                         + child.node().id() + " |'; the other brokers have been stopped");
             }

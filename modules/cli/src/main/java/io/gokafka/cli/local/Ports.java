@@ -1,7 +1,6 @@
 package io.gokafka.cli.local;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.cli.error.CliException;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ public final class Ports {
     /**
      * Returns when all are free.
      *
-     * @throws CliException that names those in use, and the flags for free ones
+     * @throws LaunchException that names those in use, and the flags for free ones
      */
     public static void check(List<Node> nodes) {
         List<String> used = nodes.stream()
@@ -29,7 +28,7 @@ public final class Ports {
                         .map(address -> address + " (" + node.id() + ")"))
                 .toList();
         if (!used.isEmpty()) {
-            throw CliException.failed("address already in use: " + String.join(", ", used)
+            throw new LaunchException("address already in use: " + String.join(", ", used)
                     + ". Stop the other 'gokafka cluster' or program, or use different ports"
                     + free(nodes)
                             .map(flags -> ": gokafka cluster " + flags)

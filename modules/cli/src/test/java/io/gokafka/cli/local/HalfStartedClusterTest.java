@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gokafka.api.HostPort;
-import io.gokafka.cli.error.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,7 +38,7 @@ class HalfStartedClusterTest {
             HostPort address = new HostPort("127.0.0.1", notReady.getAddress().getPort());
             List<Node> nodes = List.of(halfStarted("node1", address), halfStarted("node2", address));
             LocalCluster cluster = new LocalCluster(launcher, nodes, List.of(), err);
-            assertThrows(CliException.class, cluster::start); // the launcher starts nothing
+            assertThrows(LaunchException.class, cluster::start); // the launcher starts nothing
             cluster.stop();
         } finally {
             notReady.stop(0);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.cli.error.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +33,7 @@ class LocalClusterTest {
         LocalCluster cluster =
                 new LocalCluster(launcher, List.of(member("node1", 1), member("node2", 11)), List.of("--debug"), err);
 
-        assertThrows(CliException.class, cluster::start); // the launcher starts nothing
+        assertThrows(LaunchException.class, cluster::start); // the launcher starts nothing
         cluster.awaitEnd(); // before it is stopped, each has said what it was told
         cluster.stop();
 
@@ -70,7 +69,7 @@ class LocalClusterTest {
                 clock);
 
         try {
-            CliException failure = assertThrows(CliException.class, cluster::start);
+            LaunchException failure = assertThrows(LaunchException.class, cluster::start);
 
             assertTrue(String.valueOf(failure.getMessage()).startsWith("node1 exited with code 7"));
             String told = output.toString(StandardCharsets.UTF_8);

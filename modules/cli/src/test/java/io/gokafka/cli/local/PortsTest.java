@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.cli.error.CliException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,7 +31,8 @@ class PortsTest {
                             "registry-addr=" + address,
                             node.arguments(List.of()).getLast()));
 
-            CliException refusal = assertThrows(CliException.class, () -> Ports.check(Ports.withRegistry(NODES, port)));
+            LaunchException refusal =
+                    assertThrows(LaunchException.class, () -> Ports.check(Ports.withRegistry(NODES, port)));
             assertTrue(String.valueOf(refusal.getMessage()).contains("127.0.0.1:" + port), refusal.getMessage());
         }
     }

@@ -70,7 +70,7 @@ final class ProcessHost implements Host {
                 "-Dio.netty.jfr.enabled=false",
                 "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
                 "-m",
-                MODULE + "/" + PACKAGE + ".HostProcess",
+                "io.gokafka.cli/io.gokafka.cli.TestHostMain",
                 broker.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
         TEST_OPTIONS.forEach(builder.environment()::remove);

@@ -7,7 +7,7 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.local.BrokerProcess;
+import java.util.Optional;
 
 @Declaration(
         arguments = "ADDRESS",
@@ -31,8 +31,7 @@ public final class JoinCommand implements Command {
                     + "' is not a valid address; specify a cluster member's gRPC or HTTP address as host:port");
         }
         options.join(address);
-        BrokerProcess.configureLogging(invocation.terminal());
-        return new BrokerProcess(invocation.terminal(), invocation.stop())
-                .run(options.load(invocation.terminal()), options.source());
+        ServerCommand.process(invocation).run(options.load(invocation.terminal()), options.source(), Optional.empty());
+        return ExitCode.OK;
     }
 }

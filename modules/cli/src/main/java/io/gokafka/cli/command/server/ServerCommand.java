@@ -8,6 +8,7 @@ import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.local.BrokerProcess;
 import io.gokafka.cli.local.KafkaStandIn;
 import java.nio.file.Path;
@@ -55,15 +56,30 @@ public final class ServerCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) throws Exception {
         invocation.plain().end();
-        BrokerProcess.configureLogging(invocation.terminal());
-        BrokerProcess process = new BrokerProcess(invocation.terminal(), invocation.stop());
+        BrokerProcess process = process(invocation);
         LoadedConfig own = options.load(invocation.terminal());
         if (kafkaConfigs.isEmpty()) {
-            return process.run(own, options.source());
+            process.run(own, options.source(), Optional.empty());
+        } else {
+            KafkaTranslation kafka = KafkaTranslation.of(
+                    kafkaConfigs.stream().map(Path::of).toList(),
+                    invocation.terminal().environment());
+            process.run(kafka.under(own), options.source(), Optional.of(new KafkaStandIn(kafka)));
         }
-        KafkaTranslation kafka = KafkaTranslation.of(
-                kafkaConfigs.stream().map(Path::of).toList(),
-                invocation.terminal().environment());
-        return process.run(kafka.under(own), options.source(), Optional.of(new KafkaStandIn(kafka)));
+        return ExitCode.OK;
+    }
+
+    /** Also sets up the broker's logging, so call it before loading the configuration. */
+    static BrokerProcess process(Invocation invocation) {
+        Terminal terminal = invocation.terminal();
+        BrokerProcess.configureLogging(
+                terminal.err(), terminal.variable("GOKAFKA_DEBUG").isPresent());
+        return new BrokerProcess(
+                terminal.environment(),
+                line -> {
+                    terminal.out().line(line);
+                    terminal.out().flush();
+                },
+                invocation.stop()::onStop);
     }
 }
