@@ -43,6 +43,7 @@
     <module>modules/coordinator</module>
     <module>modules/features</module>
     <module>modules/broker</module>
+    <module>modules/launcher</module>
     <module>modules/cli</module>
     <module>distribution</module>
   </modules>
@@ -466,6 +467,11 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-broker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-launcher</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

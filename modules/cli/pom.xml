@@ -35,6 +35,10 @@
       <artifactId>gokafka-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jcommander</groupId>
       <artifactId>jcommander</artifactId>
     </dependency>

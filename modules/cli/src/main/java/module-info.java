@@ -12,9 +12,7 @@ module io.gokafka.cli {
     requires io.gokafka.broker;
     requires io.gokafka.client;
     requires io.gokafka.feature.contract; // operations that the console has too, and other schema registries
-    requires java.logging;
-    requires java.management;
-    requires jdk.management;
+    requires io.gokafka.launcher;
     requires jcommander;
     requires org.snakeyaml.engine;
     requires static org.jspecify;
@@ -75,8 +73,4 @@ module io.gokafka.cli {
     opens io.gokafka.cli.command.transactions to
             com.google.gson,
             jcommander;
-
-    // The JDK makes the log manager by its name.
-    exports io.gokafka.cli.local to
-            java.logging;
 }

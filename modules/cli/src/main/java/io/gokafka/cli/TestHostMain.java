@@ -1,6 +1,6 @@
 package io.gokafka.cli;
 
-import io.gokafka.cli.embedded.HostProcess;
+import io.gokafka.launcher.embedded.HostProcess;
 import java.nio.file.Path;
 
 /**

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs brokers, in this JVM or in another. The other end is the class {@code TestHost} of the module {@code io.gokafka.cli}, which defines the
+ * Runs brokers, in this JVM or in another. The other end is the class {@code TestHost} of the module {@code io.gokafka.launcher}, which defines the
  * commands. Only strings pass, so no class of a broker meets a class of the test.
  *
  * <p>Threading: safe for use by several threads.
  */
 interface Host {
-    String MODULE = "io.gokafka.cli";
+    String MODULE = "io.gokafka.launcher";
     String PACKAGE = MODULE + ".embedded";
 
     /** Sends a command, and waits for the answer. Throws {@link IllegalStateException} when no answer comes. */

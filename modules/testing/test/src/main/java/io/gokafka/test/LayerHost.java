@@ -36,10 +36,10 @@ final class LayerHost implements Host {
         Configuration modules = boot.configuration().resolve(finder, ModuleFinder.ofSystem(), roots);
         ModuleLayer.Controller controller =
                 ModuleLayer.defineModulesWithOneLoader(modules, List.of(boot), ClassLoader.getPlatformClassLoader());
-        Module cli = controller.layer().findModule(MODULE).orElseThrow();
-        controller.addOpens(cli, PACKAGE, LayerHost.class.getModule());
+        Module launcher = controller.layer().findModule(MODULE).orElseThrow();
+        controller.addOpens(launcher, PACKAGE, LayerHost.class.getModule());
         passOnNativeAccess(controller);
-        ClassLoader loader = cli.getClassLoader();
+        ClassLoader loader = launcher.getClassLoader();
         Object host = onOwnThread(
                 loader,
                 () -> loader.loadClass(PACKAGE + ".TestHost")

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs brokers in one child process, which serves this JVM until this JVM ends. The child ends when its standard input ends, so the child also
- * ends when this JVM is killed. The class {@code HostProcess} of the module {@code io.gokafka.cli} defines the lines on the pipes.
+ * ends when this JVM is killed. The class {@code HostProcess} of the module {@code io.gokafka.launcher} defines the lines on the pipes.
  */
 final class ProcessHost implements Host {
     /** These options are meant for the test's JVM: agents, a debugger's port, a garbage collector. */

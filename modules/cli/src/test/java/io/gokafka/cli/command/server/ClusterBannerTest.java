@@ -11,7 +11,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.local.Node;
+import io.gokafka.launcher.local.Node;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,0 +1,179 @@
+package io.gokafka.launcher.local;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Brokers on this machine, in processes of their own, that are one cluster.
+ *
+ * <p><b>Order of start.</b> Brokers with data are members already, and are started together: no one of them is ready before a majority
+ * is there. They are told each other's replication addresses, as these may all be others than last time. New brokers join one of them; when
+ * all are new, the first makes the cluster and the others join it.
+ *
+ * <p>For one thread, except {@link #stop}.
+ */
+public final class LocalCluster {
+    private static final Duration PROBE_EVERY = Duration.ofMillis(100);
+    private static final Duration BETWEEN_NOTES = Duration.ofSeconds(15);
+    private static final Duration STOP = Duration.ofSeconds(30);
+
+    private final Path launcher;
+    private final List<Node> nodes;
+    private final List<String> further;
+    private final PrintStream err;
+    private final LongSupplier nanos;
+    private final List<ChildBroker> children = new ArrayList<>();
+    private volatile boolean stopping;
+
+    /**
+     * A cluster that has not been started yet.
+     *
+     * @param launcher the program that starts a broker
+     * @param further arguments of every broker
+     * @param err where the brokers' output goes, each line with its broker's id
+     */
+    public LocalCluster(Path launcher, List<Node> nodes, List<String> further, PrintStream err) {
+        this(launcher, nodes, further, err, System::nanoTime);
+    }
+
+    LocalCluster(Path launcher, List<Node> nodes, List<String> further, PrintStream err, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.launcher = launcher;
+        this.nodes = List.copyOf(nodes);
+        this.further = List.copyOf(further);
+        this.err = err;
+    }
+
+    /**
+     * Starts the brokers and waits until they are ready. There is no time limit: a busy machine or a long recovery is no failure.
+     *
+     * @throws LaunchException when a broker ends before all are ready
+     */
+    public void start() throws IOException, InterruptedException {
+        List<Node> members = nodes.stream().filter(Node::isMember).toList();
+        List<Node> first = members.isEmpty() ? List.of(nodes.getFirst()) : members;
+        // When no broker has data, there is no former peer to wait for.
+        launch(
+                first,
+                List.of("--set", members.isEmpty() ? "founding-wait=0ms" : "raft-peers=" + raftAddresses(members)));
+        awaitReady(first);
+        List<Node> rest = nodes.stream().filter(node -> !first.contains(node)).toList();
+        launch(rest, List.of("--join-addr", first.getFirst().grpc().toString()));
+        awaitReady(rest);
+    }
+
+    /** Returns when the last broker has ended; says so of each. */
+    public void awaitEnd() {
+        CompletableFuture.allOf(children.stream()
+                        .map(child -> child.ended().thenAccept(code -> tellEnd(child, code)))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
+    }
+
+    /** Process ids, in the order of the nodes. */
+    public List<Long> pids() {
+        return nodes.stream()
+                .flatMap(node ->
+                        childrenNow().stream().filter(child -> child.node().equals(node)))
+                .map(ChildBroker::pid)
+                .toList();
+    }
+
+    /** Stops the brokers in good order and waits for them; for any thread. */
+    public void stop() {
+        synchronized (children) { // so that none is started that is not among them
+            stopping = true;
+        }
+        List<ChildBroker> running = childrenNow();
+        running.forEach(ChildBroker::stop);
+        try {
+            for (ChildBroker child : running) {
+                child.awaitEnd(STOP);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static String raftAddresses(List<Node> members) {
+        return members.stream().map(node -> node.id() + "@" + node.raft()).collect(Collectors.joining(","));
+    }
+
+    private void launch(List<Node> which, List<String> joining) throws IOException {
+        List<String> arguments = new ArrayList<>(joining);
+        arguments.addAll(further);
+        Map<String, String> environment =
+                MemoryLimit.current().map(limit -> limit.sharedBy(nodes.size())).orElse(Map.of());
+        for (Node node : which) {
+            synchronized (children) {
+                if (stopping) {
+                    return;
+                }
+                children.add(ChildBroker.start(launcher, node, arguments, environment, line -> tell(node.id(), line)));
+            }
+        }
+    }
+
+    private void awaitReady(List<Node> which) throws InterruptedException {
+        List<ChildBroker> waiting = new ArrayList<>(childrenNow());
+        waiting.removeIf(child -> !which.contains(child.node()));
+        long began = nanos.getAsLong();
+        Duration nextNote = BETWEEN_NOTES;
+        while (true) {
+            checkAlive();
+            waiting.removeIf(ChildBroker::isReady);
+            if (waiting.isEmpty()) {
+                return;
+            }
+            Duration waited = Duration.ofNanos(nanos.getAsLong() - began);
+            if (waited.compareTo(nextNote) >= 0) {
+                String names = waiting.stream().map(child -> child.node().id()).collect(Collectors.joining(", "));
+                tell(
+                        "cluster",
+                        "still waiting for " + names + " after " + waited.toSeconds() + " s; press Ctrl-C to stop");
+                nextNote = waited.plus(BETWEEN_NOTES);
+            }
+            Thread.sleep(PROBE_EVERY);
+        }
+    }
+
+    /** Checks all brokers, because one that has ended may be the reason why another one never becomes ready. */
+    private void checkAlive() throws InterruptedException {
+        for (ChildBroker child : childrenNow()) {
+            if (!child.isAlive()) {
+                child.awaitEnd(Duration.ZERO); // its last lines come before the error
+                throw new LaunchException(child.node().id() + " exited with code "
+                        + child.ended().join() + " before the cluster was ready; see the lines starting with '"
+                        + child.node().id() + " |'; the other brokers have been stopped");
+            }
+        }
+    }
+
+    private void tellEnd(ChildBroker child, int code) {
+        if (!stopping) {
+            String how = code == 0
+                    ? " stopped; the other brokers are still running"
+                    : " exited with code " + code + "; the other brokers are still running; restart it with: gokafka "
+                            + String.join(" ", child.node().arguments(further));
+            tell("cluster", child.node().id() + how);
+        }
+    }
+
+    private void tell(String who, String line) {
+        err.println(who + " | " + line);
+    }
+
+    private List<ChildBroker> childrenNow() {
+        synchronized (children) {
+            return List.copyOf(children);
+        }
+    }
+}
