@@ -19,7 +19,7 @@ import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Picks the command, sets its fields, runs it, and says what went wrong. For one command line. */
+/** Finds the command, binds its flags, runs it and reports any failure. Each instance runs one command line. */
 final class CommandLine {
     private final Terminal terminal;
     private final MajorityHint connector;
@@ -30,7 +30,7 @@ final class CommandLine {
         this.connector = new MajorityHint(connector);
     }
 
-    /** Runs what the words say, which may themselves be refused. */
+    /** Runs a command line. The arguments come from a supplier so that rejecting them is reported like any other error. */
     ExitCode run(Supplier<List<String>> given) {
         try {
             List<String> words = given.get();
@@ -38,7 +38,7 @@ final class CommandLine {
             terminal.out().flush();
             return code;
         } catch (BrokenPipeException e) {
-            return ExitCode.OK; // whoever read our output has had enough, as in "| head"
+            return ExitCode.OK; // the reader stopped early, as in "| head"
         } catch (Throwable e) {
             return failed(e);
         }
@@ -49,7 +49,7 @@ final class CommandLine {
         return ExitCode.USAGE;
     }
 
-    /** What people type out of habit. */
+    /** Accepts the conventional flags for help and version. */
     private static List<String> withoutAliases(List<String> words) {
         return switch (words.getFirst()) {
             case "--help", "-help", "-h" -> List.of("help");
@@ -60,7 +60,7 @@ final class CommandLine {
 
     private ExitCode dispatch(List<String> typed) throws Exception {
         if (typed.size() == 2 && typed.get(1).matches("--?help|-h")) {
-            return dispatch(List.of("help", typed.get(0))); // also of a first word that is no command by itself
+            return dispatch(List.of("help", typed.get(0))); // also works for a noun without its verb
         }
         List<String> words = Commands.translated(typed);
         CommandSpec spec = Commands.named(words);
@@ -105,12 +105,12 @@ final class CommandLine {
         return report.exitCode();
     }
 
-    /** What was read before a failure is still worth having. */
+    /** Output that was produced before a failure is still useful. */
     private void flushQuietly() {
         try {
             terminal.out().flush();
         } catch (RuntimeException e) {
-            // The failure that led here is the one to report.
+            // Report the original failure instead.
         }
     }
 }

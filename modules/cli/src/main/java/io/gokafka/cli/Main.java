@@ -13,13 +13,13 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Where the process begins. */
+/** The entry point of the {@code gokafka} command. */
 public final class Main {
     private Main() {}
 
     /** Runs a command, and exits with its code. */
     public static void main(String[] args) {
-        // Not System.out: it would swallow that nobody reads any more, or that the disk is full.
+        // System.out would hide a broken pipe or a full disk.
         Terminal terminal = terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err);
         System.exit(run(() -> Arguments.checked(args), terminal, new PluginConnector(terminal)));
     }
@@ -34,7 +34,7 @@ public final class Main {
         return run(() -> List.of(args), terminal, new PluginConnector(terminal));
     }
 
-    /** Runs a command in a world of the caller's. */
+    /** Runs a command with the caller's terminal and connector. */
     static int run(Supplier<List<String>> words, Terminal terminal, Connector connector) {
         return new CommandLine(terminal, connector).run(words).code();
     }

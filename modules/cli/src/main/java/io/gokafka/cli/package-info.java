@@ -1,4 +1,4 @@
-/** The entry point of the command line: picks the command, runs it, turns what went wrong into one line and an exit code. */
+/** The CLI's entry point, which finds and runs a command, and turns a failure into one line and an exit code. */
 @NullMarked
 package io.gokafka.cli;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people type who know other tools. */
+/** The commands and flags that users of other tools type. */
 @Timeout(60)
 class AliasesTest {
     private final FakeCluster cluster = new FakeCluster().withTopic("t", 2);

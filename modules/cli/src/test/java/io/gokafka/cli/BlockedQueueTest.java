@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Takes the 10 s for which {@code consume --queue} waits. */
+/** Takes the 10 s that {@code consume --queue} waits. */
 @Tag("long")
 final class BlockedQueueTest {
     @Test

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One file of properties serves Kafka's tools, kcat and these commands. */
+/** One properties file works for Kafka's tools, kcat and these commands. */
 class CommandConfigTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<ClientConfig> used = new ArrayList<>();

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The reference says what the commands declare. With {@code -Dgokafka.docs.write=true}, the test writes the page. */
+/** The reference matches the commands' declarations. With {@code -Dgokafka.docs.write=true}, the test rewrites the page. */
 class CommandReferenceTest {
     private static final Path PAGE = Path.of("../../docs/reference/cli.md");
     private static final String MARKER =
@@ -28,7 +28,7 @@ class CommandReferenceTest {
     private static final int LONG_TABLE = 5;
     private static final String FLAG = "--[a-z][a-z0-9-]*";
 
-    /** What a flag's plain description has of code: quoted text, flags, and words that Markdown would change. */
+    /** The parts of a flag's description to format as code: quoted text, flags, and words that Markdown would change. */
     private static final Pattern CODE = Pattern.compile("(?<![\\w'])'[^']*'(?!\\w)|" + FLAG + "|\\S*[\\\\*<]\\S*");
 
     @Test
@@ -64,7 +64,7 @@ class CommandReferenceTest {
         return Commands.all().stream().flatMap(spec -> spec.flags().stream());
     }
 
-    /** The part that is written by hand. */
+    /** The part of the page that is not generated. */
     private static String introduction() throws IOException {
         String page = Files.readString(PAGE);
         assertTrue(page.contains(MARKER), PAGE + " needs the line " + MARKER);
@@ -90,7 +90,7 @@ class CommandReferenceTest {
                 + String.join("\n", spec.examples()).indent(4) + flags(spec) + prose(spec.details());
     }
 
-    /** A command that has all flags of an earlier command links to that command, and lists only its further flags. */
+    /** A command that has all the flags of an earlier one links to it, and lists only its additional flags. */
     private static String flags(CommandSpec spec) {
         List<String> own = rows(spec);
         Optional<CommandSpec> earlier = Commands.all().stream()

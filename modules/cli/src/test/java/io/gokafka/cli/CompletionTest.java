@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Completion in a real bash, by a program that stands for gokafka and knows two topics. */
+/** Completion in a real bash, against a fake gokafka that knows two topics. */
 @Timeout(60)
 class CompletionTest {
     @TempDir
@@ -53,7 +53,7 @@ class CompletionTest {
         }
     }
 
-    /** What bash offers for the last of some words. */
+    /** What bash offers for the last word. */
     private List<String> completed(String... words) throws IOException, InterruptedException {
         Path gokafka = folder.resolve("gokafka");
         Files.writeString(gokafka, """

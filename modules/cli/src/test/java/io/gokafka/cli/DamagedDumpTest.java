@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A dump shows all that is readable of a damaged log, and each batch once. */
+/** A dump shows every readable batch of a damaged log exactly once. */
 class DamagedDumpTest extends StoppedBrokerFixture {
     private static final List<String> ALL =
             List.of("a", "b", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "v11", "v12");
@@ -39,7 +39,7 @@ class DamagedDumpTest extends StoppedBrokerFixture {
         return ALL.stream().filter(value -> !value.equals(lost)).toList();
     }
 
-    /** Writes zeros over the record {@code v3} and over some bytes before. */
+    /** Zeroes the record {@code v3} and some bytes before it. */
     private void overwrite(int before) throws IOException {
         for (Map.Entry<Path, ByteBuffer> file : contents().entrySet()) {
             byte[] bytes = file.getValue().array();

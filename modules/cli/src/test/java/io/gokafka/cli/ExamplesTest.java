@@ -50,7 +50,7 @@ class ExamplesTest {
         }
     }
 
-    /** Such a command can run up to its connection, and so checks its values and its combinations of flags. */
+    /** Such a command runs until it connects, so it validates its values and flag combinations. */
     private static boolean needsOnlyACluster(CommandSpec spec, List<String> words) {
         return spec.flags().stream().anyMatch(flag -> flag.name().equals("--timeout"))
                 && !spec.arguments().contains("FILE")
@@ -59,7 +59,7 @@ class ExamplesTest {
                                 && flag.placeholder().matches("FILE|URL"));
     }
 
-    /** The words behind each {@code gokafka} in the examples, and in the indented blocks of the details. */
+    /** The words after each {@code gokafka} in the examples and in the details' indented blocks. */
     private static List<List<String>> calls(CommandSpec spec) {
         String examples =
                 Help.of(spec).split("Examples:\n", 2)[1].split("\n\n", 2)[0].replace("\\\n", "");

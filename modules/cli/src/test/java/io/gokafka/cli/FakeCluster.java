@@ -58,7 +58,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** A cluster of one broker in memory: topics, records and offsets as the protocol has them, without a network. Thread-safe. */
+/** An in-memory cluster of one broker, with the protocol's topics, records and offsets but no network. Thread-safe. */
 final class FakeCluster implements Connector, ClientTransportProvider, ClientTransport, Requests {
     private static final BrokerId ID = new BrokerId("node1");
     private static final HostPort NOWHERE = new HostPort("127.0.0.1", 1);
@@ -78,7 +78,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     private boolean down;
     private Optional<BrokerId> metadataLeader = Optional.of(ID);
 
-    /** Makes a topic. */
+    /** Adds a topic. */
     FakeCluster withTopic(String name, int partitions) {
         List<Metadata.Partition> made = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
@@ -89,24 +89,24 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         return this;
     }
 
-    /** Makes a topic just so; it has no logs. */
+    /** Adds a topic with exactly this metadata and no logs. */
     FakeCluster withTopic(Metadata.Topic topic) {
         topics.put(topic.name(), topic);
         return this;
     }
 
-    /** A member that nobody can reach. */
+    /** Adds an unreachable member. */
     FakeCluster withDeadBroker(BrokerId id) {
         return withBroker(new BrokerInfo(id, brokers.size() + 1, Map.of("grpc", NOWHERE), false));
     }
 
-    /** Another member. */
+    /** Adds a member. */
     FakeCluster withBroker(BrokerInfo broker) {
         brokers.add(broker);
         return this;
     }
 
-    /** What it answers to requests of a kind, before anything else. */
+    /** Overrides the response to one type of request. */
     <T extends Request<?>> FakeCluster answering(Class<T> kind, Function<T, Response> answer) {
         scripted.put(kind, request -> answer.apply(kind.cast(request)));
         return this;
@@ -118,12 +118,12 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         return this;
     }
 
-    /** The requests of a kind that it has got. */
+    /** The requests of one type that it has received. */
     synchronized <T extends Request<?>> List<T> asked(Class<T> kind) {
         return asked.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** From now on the metadata has no leader, so nobody lists moves. */
+    /** Removes the metadata leader, so that listing reassignments fails. */
     FakeCluster withoutMetadataLeader() {
         metadataLeader = Optional.empty();
         return answering(ListReassignments.class, _ -> {
@@ -131,19 +131,19 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         });
     }
 
-    /** These members vote on the metadata too. */
+    /** Adds metadata voters. */
     FakeCluster withFurtherVoters(BrokerId... more) {
         voters.addAll(List.of(more));
         return this;
     }
 
-    /** From now on nothing answers. */
+    /** Stops responding to all requests. */
     FakeCluster down() {
         down = true;
         return this;
     }
 
-    /** What a group has committed, or -1. */
+    /** A group's committed offset, or -1. */
     synchronized long committed(String group, TopicPartition partition) {
         CommittedOffset offset = offsets(group).get(partition);
         return offset == null ? -1 : offset.offset();

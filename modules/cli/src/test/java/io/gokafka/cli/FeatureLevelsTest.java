@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the cluster may use, and which broker holds it back. */
+/** The cluster's feature level, and which broker holds it back. */
 class FeatureLevelsTest {
     private final FakeCluster cluster =
             new FakeCluster().withDeadBroker(new BrokerId("node2")).answering(DescribeBroker.class, _ -> upgraded());

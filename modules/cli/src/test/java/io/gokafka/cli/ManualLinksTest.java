@@ -25,7 +25,7 @@ class ManualLinksTest {
     private static final Path ROOT = root();
     private static final Path DOCS = ROOT.resolve("docs");
 
-    /** This page lies at the top of the archive, beside a copy of the manual. */
+    /** This page is at the top of the archive, next to a copy of the manual. */
     private static final Path IMAGE_README = ROOT.resolve("distribution/src/image/README.md");
 
     private static final List<String> SOURCE_FOLDERS = List.of(
@@ -104,7 +104,7 @@ class ManualLinksTest {
         }
     }
 
-    /** The sources are read, because a running broker lacks the metrics of the features that are not in use. */
+    /** Reads the sources, because a running broker lacks the metrics of unused features. */
     @Test
     void referenceHasExactlyTheMetricsThatTheSourcesDeclare() throws IOException {
         Set<String> declared = new TreeSet<>();
@@ -132,7 +132,7 @@ class ManualLinksTest {
                 .toList();
     }
 
-    /** A link in the file {@code source}. The anchor is empty when the link names no heading. */
+    /** A link in the file {@code source}. The anchor is empty if it names no heading. */
     private record Link(Path source, Path file, String anchor) {
         static Link parse(Path source, Path base, String target) {
             String[] parts = target.split("#", 2);
@@ -168,7 +168,7 @@ class ManualLinksTest {
                 .toList();
     }
 
-    /** As GitHub makes them: lower case, without punctuation, and with a hyphen for each space. */
+    /** Follows GitHub's rules: lower case, no punctuation, and a hyphen for each space. */
     private static List<String> anchors(Path page) throws IOException {
         return HEADING.matcher(FENCED_CODE.matcher(text(page)).replaceAll(""))
                 .results()
@@ -178,7 +178,7 @@ class ManualLinksTest {
                 .toList();
     }
 
-    /** The text files of the repository. Other folders at its root may hold the data of a developer's brokers. */
+    /** The repository's text files. Other directories at its root may hold a developer's broker data. */
     private static List<Path> sources() throws IOException {
         List<Path> files = new ArrayList<>(entries(ROOT));
         for (String folder : SOURCE_FOLDERS) {

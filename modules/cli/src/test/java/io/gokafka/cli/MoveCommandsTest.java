@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The commands that move many partitions, and those that show moves. */
+/** The commands that reassign many partitions, and those that show reassignments. */
 class MoveCommandsTest {
     private static final BrokerId NODE1 = new BrokerId("node1");
     private static final BrokerId NODE2 = new BrokerId("node2");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files as people and programs write them give the records of a clean file, or a message before anything is written. */
+/** Real-world files either produce the same records as a clean file, or fail before anything is written. */
 @Timeout(60)
 class ProduceInputTest {
     private static final String RECORDS = """

@@ -146,7 +146,7 @@ final class QueueCommandsTest {
                         _ -> new ShareGroupHeartbeat.Result(1, LOCK, Optional.of(List.of(JOBS))))
                 .answering(ShareFetch.class, _ -> {
                     isAcquired.set(true);
-                    // The record arrives only after the command has seen that no record waits.
+                    // The record arrives only after the command has seen that none is waiting.
                     return isDue.getAndSet(false) ? oneRecord() : new ShareFetch.Result(LOCK, List.of());
                 })
                 .answering(DescribeShareOffsets.class, _ -> {

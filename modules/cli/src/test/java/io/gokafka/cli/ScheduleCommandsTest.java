@@ -276,7 +276,7 @@ class ScheduleCommandsTest {
         return ScheduledRecords.parseTime(new String(Objects.requireNonNull(header.value()), UTF_8));
     }
 
-    /** Each partition cuts its pages at another length, as for records of different sizes. */
+    /** Each partition has a different page length, as it would with records of different sizes. */
     private void holds(List<Schedule> sorted) {
         cluster.answering(ListSchedules.class, request -> {
             if (!request.topic().equals("later")) {

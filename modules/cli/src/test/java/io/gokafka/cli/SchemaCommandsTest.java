@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code gokafka schemas} asks and tells. SchemaToolsIT runs the commands with real registries. */
+/** The requests and output of {@code gokafka schemas}. SchemaToolsIT runs the commands against real registries. */
 @Timeout(60)
 class SchemaCommandsTest {
     /** The subject "a" references the subject "z", which is listed later. */
@@ -139,7 +139,7 @@ class SchemaCommandsTest {
                 1, shell.run("schemas", "register", "s", "-", "--type", "csv").code());
     }
 
-    /** The refusal of a broker without formats. */
+    /** The error from a broker without schema formats. */
     private static RequestException unknownType(SchemaDefinition schema) {
         var refusal = assertThrows(SchemaException.class, () -> schema.parse(SchemaFormats.of(List::of), List.of()));
         return new RequestException(ErrorCode.INVALID_SCHEMA, String.valueOf(refusal.getMessage()));
@@ -222,7 +222,7 @@ class SchemaCommandsTest {
         assertEquals(1, cluster.asked(RegisterSchema.class).size());
     }
 
-    /** A proxy that decodes %2F makes the source answer 404 for such a subject. */
+    /** A proxy that decodes %2F makes the source return 404 for such a subject. */
     @Test
     void whatTheSourceListsAndDoesNotReturnIsReported() throws IOException {
         answers.put("/subjects", "[\"shop/order.proto\",\"z\"]");

@@ -21,14 +21,14 @@ final class Shell {
         this.connector = connector;
     }
 
-    /** Without a cluster: a command that connects is a mistake. */
+    /** Has no cluster, so a command that connects fails the test. */
     static Shell alone() {
         return new Shell(config -> {
             throw new AssertionError("connects to " + config.bootstrapServers());
         });
     }
 
-    /** How a command ended. */
+    /** A command's exit code and output. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Result(int code, byte[] bytes, String err) {
         String out() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The OAuth set-ups of Kafka's client, against a mock provider. */
+/** The Kafka client's OAuth configurations, against a mock provider. */
 class TokenLoginTest {
     private static final String ID = "sasl.oauthbearer.client.credentials.client.id=ops";
     private static final String SECRET = "sasl.oauthbearer.client.credentials.client.secret=hush";

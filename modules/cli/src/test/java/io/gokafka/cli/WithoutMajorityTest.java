@@ -12,7 +12,7 @@ import io.gokafka.api.request.RequestException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What commands say while the metadata has no leader. */
+/** What commands report while the metadata quorum has no leader. */
 final class WithoutMajorityTest {
     private static final BrokerId NODE2 = new BrokerId("node2");
     private static final BrokerId NODE3 = new BrokerId("node3");

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Sets the annotated fields of a command from words, by JCommander.
+ * Binds command-line arguments to a command's annotated fields, using JCommander.
  *
- * <p>JCommander trims values, strips their quotes and splits them at commas, which would change the records that a user produces. It
- * is therefore given numbers in the place of values, and a converter that knows what they stand for; plain arguments pass it by.
+ * <p>JCommander trims values, strips their quotes and splits them at commas, which would corrupt the records that a user produces. So it
+ * receives indexes instead of the values, and a converter that looks them up. Positional arguments bypass it.
  */
 public final class Binder {
     private final JCommander commander = new JCommander();
     private final List<Flag> flags;
 
-    /** A binder for the annotated fields of some objects. */
+    /** Creates a binder for the annotated fields of these objects. */
     public Binder(Object... objects) {
         for (Object object : objects) {
             commander.addObject(object);
@@ -35,7 +35,7 @@ public final class Binder {
                 .toList();
     }
 
-    /** The flags that there are, in the order of help. */
+    /** All flags, in the order that the help lists them. */
     public List<Flag> flags() {
         return flags;
     }
@@ -43,10 +43,10 @@ public final class Binder {
     /**
      * Sets the fields.
      *
-     * @param command the command, for messages
-     * @param aliases what else is taken for its flags; asked for only when there is a flag that it does not have
-     * @return the plain arguments
-     * @throws CliException when the words do not fit
+     * @param command the command's name, for error messages
+     * @param aliases called only if there is an unknown flag
+     * @return the positional arguments
+     * @throws CliException if the arguments are invalid
      */
     public List<String> bind(String command, List<String> words, Supplier<FlagAliases> aliases) {
         boolean ofOurs = words.stream()
@@ -73,7 +73,7 @@ public final class Binder {
         return plain;
     }
 
-    /** Written out, because the AOT cache omits the lambdas of {@code Comparator}, so each start would generate them. */
+    /** Avoids {@code Comparator}'s lambdas, which the AOT cache omits and every start would have to generate. */
     private static int inOrderOfHelp(ParameterDescription one, ParameterDescription other) {
         int byOrder = Integer.compare(
                 one.getParameterAnnotation().order(),
@@ -97,7 +97,7 @@ public final class Binder {
         @Override
         public IStringConverter<?> getConverterInstance(Parameter parameter, Class<?> type, String option) {
             if (type == boolean.class) {
-                return Boolean::valueOf; // has no value, so JCommander makes one
+                return Boolean::valueOf; // a switch has no value, so JCommander supplies one
             }
             return number -> {
                 ParsedArguments.Use use = uses.get(Integer.parseInt(number));

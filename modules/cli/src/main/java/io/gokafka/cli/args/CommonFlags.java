@@ -1,4 +1,4 @@
 package io.gokafka.cli.args;
 
-/** Marks an object whose flags mean the same in most commands. The help shows those flags apart. */
+/** Marks flags that mean the same in most commands. The help lists them separately. */
 public interface CommonFlags {}

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A flag of a command.
+ * A command's flag.
  *
- * @param names its spellings, the first of them the usual one
- * @param placeholder stands for its value in help; empty when it takes none
- * @param description for people
+ * @param names its spellings, starting with the canonical one
+ * @param placeholder represents the value in the help; empty for a switch
+ * @param description the help text
  * @param takesValue whether a value follows it
  * @param isRepeatable whether it may be given more than once
  * @param isCommon whether it is one of the {@link CommonFlags}
@@ -24,18 +24,18 @@ public record Flag(
         names = List.copyOf(names);
     }
 
-    /** With further spellings behind those that it has. */
+    /** Returns a copy with additional spellings. */
     public Flag withNames(List<String> more) {
         List<String> all = Stream.concat(names.stream(), more.stream()).toList();
         return new Flag(all, placeholder, description, takesValue, isRepeatable, isCommon);
     }
 
-    /** The usual spelling. */
+    /** The canonical spelling. */
     public String name() {
         return names.getFirst();
     }
 
-    /** As help shows it: {@code --id NAME}. */
+    /** The flag as the help shows it, such as {@code --id NAME}. */
     public String usage() {
         return String.join(", ", names) + (takesValue ? " " + placeholder : "");
     }

@@ -1,32 +1,32 @@
 package io.gokafka.cli.args;
 
-/** What stands for a flag that a command does not have, but people type because other tools have it. */
+/** How to treat a flag that people type because other tools have it. */
 public sealed interface FlagAlias {
     /**
-     * Another name of a flag.
+     * Another name for one of our flags.
      *
-     * @param flag the flag's usual name
+     * @param flag its canonical name
      */
     record Same(String flag) implements FlagAlias {}
 
     /**
-     * Short for a flag with a value.
+     * Shorthand for a flag with a value.
      *
-     * @param flag the flag's usual name
+     * @param flag its canonical name
      * @param value its value
      */
     record Pair(String flag, String value) implements FlagAlias {}
 
-    /** Its value is the command's first plain argument. */
+    /** The flag's value becomes the command's first positional argument. */
     record Argument() implements FlagAlias {}
 
-    /** A switch that asks for what is done anyway. */
+    /** A switch that asks for the default behavior, and is ignored. */
     record Nothing() implements FlagAlias {}
 
     /**
-     * Not taken, as it would not mean the same.
+     * Rejected, because it would mean something else here.
      *
-     * @param advice what to write instead
+     * @param advice what to use instead
      */
     record Other(String advice) implements FlagAlias {}
 }

@@ -6,22 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Puts a command's own flags in the place of those that people know from other tools. The command's flags go first, so that none of
- * them changes its meaning.
- */
+/** Translates other tools' flags into a command's own. Its own flags take precedence, so an alias never changes their meaning. */
 public final class FlagAliases {
-    /** For a command without any. */
+    /** No aliases. */
     public static final FlagAliases NONE = new FlagAliases(Map.of());
 
     private final Map<String, FlagAlias> table;
 
-    /** Aliases by how they are written, as {@code -t}. */
+    /** Takes the aliases by their spelling, such as {@code -t}. */
     public FlagAliases(Map<String, FlagAlias> table) {
         this.table = Map.copyOf(table);
     }
 
-    /** Other names of a flag that have one letter, for help. */
+    /** A flag's one-letter aliases, for the help. */
     public List<String> lettersOf(Flag flag) {
         return table.entrySet().stream()
                 .filter(entry ->
@@ -32,9 +29,9 @@ public final class FlagAliases {
     }
 
     /**
-     * Words in the command's own terms.
+     * A translated command line.
      *
-     * @param arguments plain arguments that were given by flags; they go before the others
+     * @param arguments positional arguments that were given as flags, which go before the others
      * @param words everything else
      */
     record Translation(List<String> arguments, List<String> words) {}
@@ -55,12 +52,12 @@ public final class FlagAliases {
                 exact == null && name.length() > 2 ? table.get(ParsedArguments.normalised(word)) : exact);
     }
 
-    /** As {@code -n5}; but {@code -test} is a slip, and no topic. */
+    /** Matches {@code -n5}, but not {@code -test}, which is a typo rather than {@code -t est}. */
     private static boolean isGlued(String word) {
         return word.matches("-[A-Za-z][0-9]+");
     }
 
-    /** For one command line. */
+    /** Translates one command line. */
     private final class Translator {
         private final List<String> words;
         private final List<Flag> known;
@@ -110,7 +107,7 @@ public final class FlagAliases {
             }
         }
 
-        /** A value is not translated, whatever it looks like. */
+        /** A flag's value is never translated, even if it looks like a flag. */
         private void copyValue(Optional<Flag> flag, boolean isAttached) {
             if (flag.filter(Flag::takesValue).isPresent() && !isAttached && next < words.size()) {
                 ours.add(words.get(next++));

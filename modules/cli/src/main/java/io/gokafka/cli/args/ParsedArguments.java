@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The words of a command line, sorted.
+ * A command line, split into flags and positional arguments.
  *
- * <p>A flag may be written with one dash or two, with dashes or underscores ({@code -grpc_addr}, {@code --grpc-addr}), and its value
- * behind {@code =}. After {@code --} all words are plain.
+ * <p>A flag may start with one dash or two, use dashes or underscores ({@code -grpc_addr}, {@code --grpc-addr}), and have its value after
+ * {@code =}. Everything after {@code --} is positional.
  *
- * @param flags the flags by their usual name, in order
- * @param plain the plain arguments, byte for byte as they were given
+ * @param flags the flags in the order given, under their canonical names
+ * @param plain the positional arguments, exactly as given
  */
 public record ParsedArguments(List<Use> flags, List<String> plain) {
     public ParsedArguments {
@@ -23,18 +23,18 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
     }
 
     /**
-     * One use of a flag.
+     * One occurrence of a flag.
      *
      * @param flag the flag
-     * @param value its value; empty when it takes none
+     * @param value its value; empty for a switch
      */
     public record Use(Flag flag, Optional<String> value) {}
 
     /**
-     * Sorts words.
+     * Parses a command line.
      *
-     * @param command the command that the words belong to, for messages
-     * @throws CliException for an unknown flag, or one without its value
+     * @param command the command's name, for error messages
+     * @throws CliException if a flag is unknown or has no value
      */
     public static ParsedArguments sort(String command, List<String> words, List<Flag> known) {
         List<Use> flags = new ArrayList<>();
@@ -71,7 +71,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
         return new ParsedArguments(flags, plain);
     }
 
-    /** The long spelling of a word, whatever its dashes: {@code -grpc_addr=x} is {@code --grpc-addr}. */
+    /** The canonical spelling of a flag: {@code -grpc_addr=x} becomes {@code --grpc-addr}. */
     static String normalised(String word) {
         int equals = word.indexOf('=');
         String name = equals < 0 ? word : word.substring(0, equals);
@@ -79,7 +79,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
         return "--" + bare.replace('_', '-').toLowerCase(Locale.ROOT);
     }
 
-    /** A dash alone conventionally stands for standard input, and is a plain argument. */
+    /** A lone dash conventionally means standard input, so it is positional. */
     static boolean isFlag(String word) {
         return word.length() > 1 && word.charAt(0) == '-';
     }
@@ -102,7 +102,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
         return Optional.empty();
     }
 
-    /** A value may begin with a dash ({@code --from -1h}), but a known flag in its place means that it was forgotten. */
+    /** A value may start with a dash ({@code --from -1h}), but a known flag in its place means that the value is missing. */
     private static String following(List<String> words, int index, Flag flag, List<Flag> known) {
         if (index >= words.size() || isKnownFlag(words.get(index), known)) {
             throw CliException.usage(flag.name() + " requires a value: " + flag.usage());

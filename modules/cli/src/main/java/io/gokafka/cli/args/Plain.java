@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The plain arguments of a command, taken from left to right. For one thread. */
+/** A command's positional arguments, consumed from left to right. Not thread-safe. */
 public final class Plain {
     private final String usage;
     private final List<String> all;
     private final Deque<String> rest;
 
     /**
-     * Arguments.
+     * Wraps the arguments.
      *
-     * @param usage the command as help shows it, for messages
+     * @param usage the command's usage line, for error messages
      */
     public Plain(String usage, Collection<String> arguments) {
         this.usage = usage;
@@ -25,22 +25,22 @@ public final class Plain {
         rest = new ArrayDeque<>(arguments);
     }
 
-    /** How many are left. */
+    /** The number of remaining arguments. */
     public int left() {
         return rest.size();
     }
 
-    /** The next one, which stays. */
+    /** The next argument, without consuming it. */
     public Optional<String> peek() {
         return Optional.ofNullable(rest.peekFirst());
     }
 
-    /** Takes the next one, if there is one. */
+    /** Consumes the next argument, if there is one. */
     public @Nullable String next() {
         return rest.pollFirst();
     }
 
-    /** Takes the next one, which must be there. */
+    /** Consumes the next argument, which is required. */
     public String required(String name) {
         String argument = rest.pollFirst();
         if (argument == null) {
@@ -49,14 +49,14 @@ public final class Plain {
         return argument;
     }
 
-    /** Takes the next argument, which must be there and must be the last. */
+    /** Consumes the next argument, which is required and must be the last. */
     public String last(String name) {
         String argument = required(name);
         end();
         return argument;
     }
 
-    /** There must be no more. */
+    /** Fails if any arguments remain. */
     public void end() {
         String extra = rest.peekFirst();
         if (extra != null) {

@@ -13,23 +13,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Text to values, with messages that say which flag, what it got, what is allowed. */
+/** Converts flag values. Errors name the flag, the value and what is allowed. */
 public final class Values {
-    /** How long commands usually wait: a plain number below a second can only be a slip. */
+    /** The default timeout of most commands. A timeout without a unit that is under a second must be a mistake. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Flags that say how many: none is no number of them, and must not be taken for the default. */
+    /** Flags that take a count. Zero is invalid, and must not be mistaken for the default. */
     private static final Set<String> COUNTS = Set.of("--partitions", "--replication-factor", "--max-messages", "--max");
 
-    /** How Kafka's tools write acknowledgements. */
+    /** The numeric acks values of Kafka's tools. */
     private static final Map<String, String> NUMBERED = Map.of("0", "none", "1", "leader", "-1", "all");
 
     private Values() {}
 
     /**
-     * Converts the value of a flag.
+     * Converts a flag's value.
      *
-     * @throws CliException that says what is allowed
+     * @throws CliException if it is invalid
      */
     public static Object convert(Flag flag, String text, Class<?> type) {
         try {
@@ -44,9 +44,9 @@ public final class Values {
     }
 
     /**
-     * A partition's number.
+     * Parses a partition number.
      *
-     * @throws CliException that says what is allowed
+     * @throws CliException if it is invalid
      */
     public static int partition(String text) {
         try {
@@ -55,31 +55,31 @@ public final class Values {
                 return partition;
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
-            // The same message for all of them.
+            // Reported below.
         }
         throw CliException.usage("'" + text + "' is not a valid partition; expected a non-negative integer");
     }
 
     /**
-     * An offset.
+     * Parses an offset.
      *
-     * @throws CliException that says what is allowed
+     * @throws CliException if it is invalid
      */
     public static long offset(String flag, String text) {
         if (text.matches("[0-9]{1,19}")) {
             try {
                 return Long.parseLong(text);
             } catch (NumberFormatException e) {
-                // The same message as for all the others.
+                // Reported below.
             }
         }
         throw CliException.usage(flag + ": '" + text + "' is not a valid offset; expected a non-negative integer");
     }
 
     /**
-     * The due time of a scheduled record, in milliseconds since 1970.
+     * Parses the due time of a scheduled record into epoch milliseconds.
      *
-     * @throws CliException that says what is allowed
+     * @throws CliException if it is invalid
      */
     public static long dueTime(String flag, String text) {
         try {

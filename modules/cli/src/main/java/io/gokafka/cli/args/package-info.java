@@ -1,4 +1,4 @@
-/** From the words of a command line to the fields of a command. */
+/** Parses a command line and binds it to a command's fields. */
 @NullMarked
 package io.gokafka.cli.args;
 

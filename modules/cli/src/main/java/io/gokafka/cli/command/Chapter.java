@@ -3,7 +3,7 @@ package io.gokafka.cli.command;
 import io.gokafka.cli.command.shared.Declaration;
 import java.util.Locale;
 
-/** A package of commands, which is also a chapter of the reference. In the order of the reference. */
+/** A package of commands, which is also a chapter of the reference. The constants are in the reference's order. */
 public enum Chapter {
     SERVER("Brokers", ""),
     RECORDS("Records", ""),
@@ -53,12 +53,12 @@ public enum Chapter {
         this.introduction = introduction;
     }
 
-    /** The heading in the reference. Links name the heading, so the heading must not change. */
+    /** The heading in the reference. Links point to it, so it must not change. */
     public String title() {
         return title;
     }
 
-    /** What holds for several of the commands, in the Markdown of {@link Declaration#details}; may be empty. */
+    /** Text that applies to several of the commands, in the Markdown of {@link Declaration#details}; may be empty. */
     public String introduction() {
         return introduction;
     }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Other ways to name a command, as {@code topic ls}, {@code create topic x} or {@code kafka-topics.sh --list}. Where another tool's
- * command would do something else here, people are told what to type.
+ * Alternative command names, such as {@code topic ls}, {@code create topic x} or {@code kafka-topics.sh --list}. If another tool's command
+ * would behave differently here, the user is told what to type instead.
  */
 final class CommandAliases {
     private static final Map<String, String> FIRST_WORDS = table("""
@@ -29,7 +29,7 @@ final class CommandAliases {
             produce: producer console-producer kafka-console-producer -P
             """);
 
-    /** A command's second word, in the order of preference: topics are deleted, brokers removed. */
+    /** Synonyms for verbs, each with its candidates in order of preference: topics are deleted, but brokers are removed. */
     private static final Map<String, List<String>> SECOND_WORDS = Map.ofEntries(
             Map.entry("ls", List.of("list")),
             Map.entry("rm", List.of("delete", "remove")),
@@ -65,18 +65,18 @@ final class CommandAliases {
             gokafka topics delete-records NAME --partition N --before-offset OFFSET: kafka-delete-records
             """);
 
-    /** The launcher has options of its own for these, and knows them by the first word. */
+    /** The launcher script picks different JVM options for these commands, so they must be the first word. */
     private static final Set<String> BROKERS = Set.of("cluster", "server", "join");
 
-    /** Flags without a value that may stand before a command. */
+    /** Switches that may come before the command. */
     private static final Set<String> SWITCHES = Set.of("--debug", "--json", "-J");
 
     private CommandAliases() {}
 
     /**
-     * The words of a command line with the command in our terms; as they are when it is one of ours, or none that is known.
+     * Translates an aliased command. Our own commands and unknown ones are returned unchanged.
      *
-     * @throws CliException when another command does what is wanted
+     * @throws CliException if the user needs a different command
      */
     static List<String> translate(List<String> words) {
         List<String> ours = commandFirst(words);
@@ -96,7 +96,7 @@ final class CommandAliases {
         return ours.get(1).startsWith("-") ? withAction(ours, within) : withSecondWord(ours);
     }
 
-    /** As {@code -b ADDRESS topics list}: flags go behind the command. */
+    /** Moves leading flags after the command, as in {@code -b ADDRESS topics list}. */
     private static List<String> commandFirst(List<String> words) {
         int flags = 0;
         while (flags < words.size() && words.get(flags).startsWith("-") && !isCommand(words.get(flags))) {
@@ -119,7 +119,7 @@ final class CommandAliases {
                 || FirstWord.of(word).isPresent();
     }
 
-    /** As {@code create topic}. */
+    /** Handles a verb before its noun, as in {@code create topic}. */
     private static void swap(List<String> words) {
         String verb = words.getFirst();
         String noun = FIRST_WORDS.getOrDefault(words.get(1), words.get(1));
@@ -129,7 +129,7 @@ final class CommandAliases {
         }
     }
 
-    /** As {@code topic ls}, and {@code topic produce}, which is a command of its own here. */
+    /** Handles {@code topic ls}, and {@code topic produce}, which is a top-level command here. */
     private static List<String> withSecondWord(List<String> words) {
         String second = words.get(1);
         if (words.getFirst().equals("topics") && List.of("produce", "consume").contains(second)) {
@@ -139,7 +139,7 @@ final class CommandAliases {
         return words;
     }
 
-    /** As {@code kafka-topics --bootstrap-server ADDRESS --list}. */
+    /** Handles an action given as a flag, as in {@code kafka-topics --bootstrap-server ADDRESS --list}. */
     private static List<String> withAction(List<String> words, List<String> within) {
         Optional<String> action = words.stream()
                 .skip(1)
@@ -158,7 +158,7 @@ final class CommandAliases {
         return words;
     }
 
-    /** A second word of ours that a word means. */
+    /** The subcommand that a word stands for. */
     private static Optional<String> subcommand(String group, String word) {
         List<String> within = Commands.under(group);
         return within.contains(word)
@@ -168,7 +168,7 @@ final class CommandAliases {
                         .findFirst();
     }
 
-    /** Lines of {@code what it is: how people write it}. */
+    /** Parses lines of the form {@code meaning: alias alias...}. */
     private static Map<String, String> table(String lines) {
         return lines.lines()
                 .map(line -> line.split(": ", 2))

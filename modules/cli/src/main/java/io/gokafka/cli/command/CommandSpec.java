@@ -9,9 +9,9 @@ import io.gokafka.cli.command.shared.Declaration;
 import java.util.List;
 
 /**
- * A command that exists. The command's class is loaded only when more than the name is needed.
+ * Describes a command. Its class is loaded only when more than the name is needed.
  *
- * @param name the words that name the command, as {@code topics create}
+ * @param name such as {@code topics create}
  * @param chapter the package of the command's class
  */
 public record CommandSpec(String name, Chapter chapter) {
@@ -29,12 +29,12 @@ public record CommandSpec(String name, Chapter chapter) {
         return declaration().arguments();
     }
 
-    /** One line, in lower case. */
+    /** A one-line summary in lower case. */
     public String summary() {
         return declaration().summary();
     }
 
-    /** Lines for a shell. */
+    /** Example command lines. */
     public List<String> examples() {
         return List.of(declaration().examples());
     }
@@ -44,17 +44,17 @@ public record CommandSpec(String name, Chapter chapter) {
         return declaration().details();
     }
 
-    /** The form of the command line. */
+    /** The usage line. */
     public String usage() {
         return "gokafka " + name + (arguments().isEmpty() ? "" : " " + arguments()) + " [FLAGS]";
     }
 
-    /** All flags, in the order of the help. */
+    /** All flags, in the order that the help lists them. */
     public List<Flag> flags() {
         return new Binder(create(), new CommonOptions()).flags();
     }
 
-    /** The same flags, each also with the letters that stand for the flag. */
+    /** The flags, including their one-letter aliases. */
     public List<Flag> flagsWithLetters() {
         List<Flag> flags = flags();
         FlagAliases aliases = aliases(flags);
@@ -63,7 +63,7 @@ public record CommandSpec(String name, Chapter chapter) {
                 .toList();
     }
 
-    /** What else is taken for the command's flags. */
+    /** The aliases for the command's flags. */
     public FlagAliases aliases(List<Flag> flags) {
         return FlagAliasTable.of(this, flags);
     }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the command that some words name, or says what the words may have meant. */
+/** Looks up a command by name, and suggests alternatives if there is none. */
 public final class Commands {
-    /** More nouns than these share only the most general verbs, such as {@code delete}. */
+    /** Only very general verbs, such as {@code delete}, match more nouns than this. */
     private static final int MAX_SUGGESTIONS = 4;
 
     private Commands() {}
 
-    /** In the order of the help. */
+    /** All commands, in the order that the help lists them. */
     public static List<CommandSpec> all() {
         return Arrays.stream(FirstWord.values())
                 .flatMap(first -> first.commands().stream())
@@ -22,28 +22,28 @@ public final class Commands {
     }
 
     /**
-     * Words with the command in our terms, where people name it as other tools do.
+     * Translates another tool's name for a command.
      *
-     * @throws CliException when another command does what is wanted
+     * @throws CliException if the user needs a different command
      */
     public static List<String> translated(List<String> words) {
         boolean ours = find(words).isPresent();
         if (ours && words.size() > 1 && words.getFirst().equals("cluster")) {
-            var _ = CommandAliases.translate(words.subList(1, words.size())); // "cluster info" is told what to type
+            var _ = CommandAliases.translate(words.subList(1, words.size())); // throws with advice for "cluster info"
         }
         return ours ? words : CommandAliases.translate(words);
     }
 
     /**
-     * The command that some words begin with.
+     * Finds the command that a command line starts with.
      *
-     * @throws CliException that names the nearest commands
+     * @throws CliException with the closest commands, if there is none
      */
     public static CommandSpec named(List<String> words) {
         return find(words).orElseThrow(() -> unknown(words));
     }
 
-    /** The second words of the commands that begin with a word. */
+    /** A noun's subcommands. */
     static List<String> under(String noun) {
         return FirstWord.of(noun).map(FirstWord::verbs).orElse(List.of());
     }
@@ -73,7 +73,7 @@ public final class Commands {
         return CliException.usage(mistake + "; see 'gokafka help " + first + "'");
     }
 
-    /** The word may be a misspelt first word, or a verb without its noun. */
+    /** The word may be a misspelled first word, or a verb without its noun. */
     private static List<String> nearest(String word) {
         List<String> names = all().stream().map(CommandSpec::name).toList();
         List<String> known = Stream.concat(

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The table of contents: each first word is a command, or a noun with verbs. In the order of the help.
+ * The table of contents, in the order of the help. Each first word is either a command or a noun with verbs.
  *
- * <p>The table has words and no classes, so that a start loads only the class of the command that runs.
+ * <p>The table holds names rather than classes, so that only the command that runs is loaded.
  */
 enum FirstWord {
     CLUSTER(Purpose.START, Chapter.SERVER),
@@ -90,12 +90,12 @@ enum FirstWord {
     private final String nounSummary;
     private final String verbs;
 
-    /** A word that is a command by itself. */
+    /** A top-level command. */
     FirstWord(Purpose purpose, Chapter chapter) {
         this(purpose, chapter, "", "");
     }
 
-    /** A noun, with spaces between its verbs. */
+    /** A noun, with its verbs separated by spaces. */
     FirstWord(Purpose purpose, Chapter chapter, String nounSummary, String verbs) {
         this.purpose = purpose;
         this.chapter = chapter;
@@ -140,7 +140,7 @@ enum FirstWord {
         return isNoun() ? verbs().stream().map(this::command).toList() : List.of(new CommandSpec(word(), chapter));
     }
 
-    /** The command of one of {@link #verbs}. */
+    /** The command for one of the {@link #verbs}. */
     CommandSpec command(String verb) {
         return new CommandSpec(String.join(" ", word(), verb), chapter);
     }

@@ -8,17 +8,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What people who know kafka-topics, kafka-console-producer, kcat or rpk type, and what it is here. */
+/** Maps the flags of kafka-topics, kafka-console-producer, kcat and rpk to ours. */
 final class FlagAliasTable {
     private static final String RECORDS = "produce consume";
     private static final String ABOUT_A_TOPIC = "topics";
     private static final String ABOUT_A_GROUP = "groups";
 
     /**
-     * A line of the table.
+     * A row of the table.
      *
-     * @param commands commands, or first words of some; empty: all
-     * @param names how it is written
+     * @param commands the commands or nouns that it applies to; empty for all
+     * @param names the alias's spellings
      * @param alias what it stands for
      */
     private record Row(String commands, String names, FlagAlias alias) {
@@ -30,7 +30,7 @@ final class FlagAliasTable {
         }
     }
 
-    /** A later line goes over an earlier one. */
+    /** Later rows override earlier ones. */
     private static final List<Row> TABLE = List.of(
             same("", "-b --broker-list --brokers --bootstrap-servers", "--bootstrap-server"),
             same("", "-o --format", "--output"),
@@ -92,7 +92,7 @@ final class FlagAliasTable {
 
     private FlagAliasTable() {}
 
-    /** Those of a command, but for names of flags that it does not have. */
+    /** A command's aliases, except those for flags that it does not have. */
     static FlagAliases of(CommandSpec spec, List<Flag> flags) {
         List<String> known = flags.stream().map(Flag::name).toList();
         Map<String, FlagAlias> aliases = new HashMap<>();

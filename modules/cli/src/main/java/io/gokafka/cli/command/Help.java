@@ -11,18 +11,18 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The screens of the help. The screens are made from the commands' declarations. */
+/** Builds the help screens from the commands' declarations. */
 public final class Help {
     private static final String INDENT = "  ";
     private static final int PURPOSE_WIDTH = 10;
     private static final int WORD_WIDTH = 14;
 
-    /** A longer term gets a line of its own, so that one flag does not squeeze the descriptions of all flags. */
+    /** A longer term gets its own line, so that one flag does not squeeze all the descriptions. */
     private static final int MAX_TERM_WIDTH = 28;
 
     private Help() {}
 
-    /** The first screen: the first words by purpose. */
+    /** The first screen, which groups the commands by purpose. */
     public static String overview() {
         StringBuilder text =
                 new StringBuilder("gokafka: a replicated log broker. To get started, run: gokafka cluster\n\n");
@@ -38,7 +38,7 @@ public final class Help {
                 .toString();
     }
 
-    /** What a command does: its examples and its own flags first. */
+    /** A command's help, with its examples and its own flags first. */
     public static String of(CommandSpec spec) {
         List<Flag> flags = spec.flagsWithLetters();
         String examples = spec.examples().stream()
@@ -60,7 +60,7 @@ public final class Help {
                 manual(spec.details() + spec.chapter().introduction()));
     }
 
-    /** The commands of a noun. */
+    /** A noun's subcommands. */
     static String of(FirstWord noun) {
         String introduction = noun.chapter().introduction();
         return paragraphs(
@@ -71,7 +71,7 @@ public final class Help {
                         + noun.commands().getFirst().name() + "\n");
     }
 
-    /** Commands in a line each. */
+    /** One line per command. */
     static String list(List<CommandSpec> specs) {
         return headed("Commands", table(specs, CommandSpec::name, CommandSpec::summary));
     }
@@ -89,7 +89,7 @@ public final class Help {
                 table(List.of(ExitCode.values()), exit -> Integer.toString(exit.code()), ExitCode::meaning));
     }
 
-    /** A summary as a line of its own. */
+    /** Turns a summary into a sentence. */
     public static String sentence(String summary) {
         return capital(summary) + ".\n";
     }

@@ -2,7 +2,7 @@ package io.gokafka.cli.command;
 
 import java.lang.module.ModuleDescriptor;
 
-/** The version of this build: the compiler writes it into the module's descriptor, where it costs no file access. */
+/** The version of this build. The compiler puts it in the module descriptor, so reading it needs no file access. */
 final class Version {
     private Version() {}
 

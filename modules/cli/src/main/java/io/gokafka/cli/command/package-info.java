@@ -1,4 +1,4 @@
-/** The list of all commands, with help, completion and aliases. Each subpackage has the commands of one noun, one class each. */
+/** The list of all commands, with help, completion and aliases. Each subpackage holds the commands of one noun, one per class. */
 @NullMarked
 package io.gokafka.cli.command;
 

@@ -4,10 +4,10 @@ import io.gokafka.cli.args.Flag;
 import java.util.List;
 
 /**
- * A command, as far as completion is concerned.
+ * What completion needs to know about a command.
  *
- * @param name its words, as {@code topics create}
- * @param argument its plain argument
+ * @param name such as {@code topics create}
+ * @param argument its positional argument
  * @param summary one line
  * @param flags its flags
  */
@@ -16,7 +16,7 @@ public record Entry(String name, Wanted argument, String summary, List<Flag> fla
         flags = List.copyOf(flags);
     }
 
-    /** A command by its name, its arguments as help shows them, and the rest. */
+    /** Takes the arguments as the help shows them. */
     public static Entry of(String name, String arguments, String summary, List<Flag> flags) {
         return new Entry(name, Wanted.argument(name, arguments), summary, flags);
     }

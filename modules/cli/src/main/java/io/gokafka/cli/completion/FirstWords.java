@@ -3,11 +3,11 @@ package io.gokafka.cli.completion;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What there is to say of first words. */
+/** Groups commands by their first word. */
 final class FirstWords {
     private FirstWords() {}
 
-    /** The commands that have a second word behind this one. */
+    /** A noun's subcommands. */
     static List<Entry> within(String first, List<Entry> commands) {
         return commands.stream()
                 .filter(command ->
@@ -15,7 +15,7 @@ final class FirstWords {
                 .toList();
     }
 
-    /** What a first word does: its summary, or the second words that it takes. */
+    /** Describes a first word by its summary, or by its subcommands. */
     static String about(String first, List<Entry> commands) {
         return commands.stream()
                 .filter(command -> command.name().equals(first))

@@ -2,13 +2,13 @@ package io.gokafka.cli.completion;
 
 import java.util.List;
 
-/** A shell that completes command lines. */
+/** A shell that completion supports. */
 public enum Shell {
     BASH,
     ZSH,
     FISH;
 
-    /** The script that makes it complete some commands. */
+    /** The completion script for these commands. */
     public String script(List<Entry> commands) {
         return switch (this) {
             case BASH -> BashScript.of(commands);

@@ -4,25 +4,25 @@ import io.gokafka.cli.args.Flag;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a value may be. */
+/** How to complete a value. */
 sealed interface Wanted {
-    /** One of some words. */
+    /** One of a fixed set of words. */
     record Words(List<String> words) implements Wanted {}
 
-    /** A file, or a folder only. */
+    /** A file, or only a directory. */
     record File(boolean folder) implements Wanted {}
 
     /**
-     * A name that the cluster knows.
+     * A name from the cluster.
      *
-     * @param kind {@code topics}, {@code groups}, {@code transactions} or {@code brokers}: the command that lists them
+     * @param kind the command that lists them: {@code topics}, {@code groups}, {@code transactions} or {@code brokers}
      */
     record Named(String kind) implements Wanted {}
 
-    /** Something that cannot be guessed. */
+    /** A value that cannot be completed. */
     record Other() implements Wanted {}
 
-    /** The value of a flag. */
+    /** How to complete a flag's value. */
     static Wanted value(Flag flag) {
         return switch (flag.name()) {
             case "--topic" -> new Named("topics");
@@ -31,7 +31,7 @@ sealed interface Wanted {
         };
     }
 
-    /** The first plain argument of a command. */
+    /** How to complete a command's first positional argument. */
     static Wanted argument(String command, String arguments) {
         String group = command.split(" ")[0];
         if (arguments.contains("TOPIC")) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** For zsh: a file {@code _gokafka} in a folder of {@code fpath}, or to be sourced behind {@code compinit}. */
+/** Completion for zsh: a file {@code _gokafka} in a directory on {@code fpath}, or sourced after {@code compinit}. */
 final class ZshScript {
     private static final String TEMPLATE = """
             #compdef gokafka
@@ -69,7 +69,7 @@ final class ZshScript {
         return quoted(word + ":" + about);
     }
 
-    /** The second word is completed, or becomes part of the command. */
+    /** Completes the second word, or appends it to the command once it is typed. */
     private static String group(String first, List<Entry> within) {
         return "    " + first + ")\n      if (( CURRENT == 3 )); then\n        choice=("
                 + within.stream()
@@ -100,7 +100,7 @@ final class ZshScript {
         return switch (wanted) {
             case Wanted.Words(List<String> words) -> "(" + String.join(" ", words) + ")";
             case Wanted.File(boolean folder) -> folder ? "_files -/" : "_files";
-            // The blank keeps zsh from putting options before the kind.
+            // The space keeps zsh from inserting options before the kind.
             case Wanted.Named(String kind) -> " _gokafka_names " + kind;
             case Wanted.Other() -> " ";
         };

@@ -1,4 +1,4 @@
-/** Scripts that complete command lines in bash, zsh and fish, made from the commands' own specification. */
+/** Completion scripts for bash, zsh and fish, generated from the commands' declarations. */
 @NullMarked
 package io.gokafka.cli.completion;
 

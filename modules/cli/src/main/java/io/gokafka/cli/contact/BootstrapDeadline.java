@@ -3,12 +3,12 @@ package io.gokafka.cli.contact;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides when the search for a first broker is given up. All times count from the start of the search. For one thread. */
+/** Decides when to give up looking for a bootstrap broker. All times are relative to the start of the search. Not thread-safe. */
 final class BootstrapDeadline {
-    /** With the start of the program, a command whose connections are refused ends within two seconds. */
+    /** Including JVM startup, a command whose connections are refused exits within two seconds. */
     static final Duration REFUSED = Duration.ofMillis(800);
 
-    /** A script must not hang for ever behind a process that never listens. */
+    /** A script must not hang forever on a process that never listens. */
     static final Duration STARTING = Duration.ofMinutes(5);
 
     private final Optional<Duration> asked;
@@ -24,7 +24,7 @@ final class BootstrapDeadline {
      * Whether to give up now.
      *
      * @param isRefused whether every address has refused the connection
-     * @param hasProcess whether a process of this machine is meant to listen at one of the addresses
+     * @param hasProcess whether a local process is expected to listen on one of the addresses
      */
     boolean isOver(Duration now, boolean isRefused, boolean hasProcess) {
         if (asked.isPresent()) {

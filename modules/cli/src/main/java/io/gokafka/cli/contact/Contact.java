@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The result of a {@link Search}.
  *
- * @param addresses the bootstrap servers for the client; the broker at one of them has answered
- * @param needsTls whether that broker takes TLS only
+ * @param addresses the client's bootstrap servers, one of which has responded
+ * @param needsTls whether that broker requires TLS
  */
 public record Contact(List<HostPort> addresses, boolean needsTls) {
     public Contact {

@@ -2,27 +2,27 @@ package io.gokafka.cli.contact;
 
 import io.gokafka.api.HostPort;
 
-/** What listens at an address. The texts are for people, and begin with the address. */
+/** What is listening on an address. The texts are shown to the user, and start with the address. */
 sealed interface Finding {
-    /** A broker's gRPC port, or a proxy of that port. */
+    /** A broker's gRPC port, or a proxy for it. */
     record Broker(HostPort address, boolean needsTls) implements Finding {}
 
-    /** Another port of a broker, which has named the broker's gRPC address. */
+    /** Another of a broker's ports, which responded with the gRPC address. */
     record Redirect(HostPort grpc) implements Finding {}
 
-    /** The connection is refused, or the host is unknown or unreachable. */
+    /** The connection was refused, or the host is unknown or unreachable. */
     record Absent(String text) implements Finding {}
 
-    /** No answer yet. A busy broker looks like this, so waiting may help. */
+    /** No response yet. A busy broker looks like this, so waiting may help. */
     record Silent(String text) implements Finding {}
 
-    /** A port that closes connections without a word, as a proxy of a starting broker does. */
+    /** A port that closes connections without responding, as a proxy for a starting broker does. */
     record Closing(String text) implements Finding {}
 
-    /** A server of another protocol: waiting does not help. */
+    /** A server that speaks another protocol, so waiting will not help. */
     record OtherProtocol(String text) implements Finding {}
 
-    /** What was found, for people. */
+    /** A description for the user. */
     default String text() {
         return "";
     }

@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Waits for a first broker, and says what is wrong when there is none. {@link BootstrapDeadline} decides for how long. If a broker of
- * {@code gokafka cluster} is down, the other brokers of that cluster are asked.
+ * Waits for a bootstrap broker, and explains what is wrong if there is none. {@link BootstrapDeadline} decides how long to wait. If a
+ * broker of {@code gokafka cluster} is down, the cluster's other brokers are tried.
  *
- * <p>For one search, on one thread.
+ * <p>Single use, and not thread-safe.
  */
 public final class FirstContact {
     private static final long PAUSE_MILLIS = 100;
@@ -50,9 +50,9 @@ public final class FirstContact {
     }
 
     /**
-     * Returns as soon as a broker answers.
+     * Returns as soon as a broker responds.
      *
-     * @throws CliException when there is none
+     * @throws CliException if none does
      */
     public Contact await() throws InterruptedException {
         long start = System.nanoTime();
@@ -99,7 +99,7 @@ public final class FirstContact {
 
     private void watch(HostPort address) {
         if (findings.putIfAbsent(address, new Finding.Silent(address + " is not responding")) == null) {
-            // No virtual thread: a name that is looked up would keep its carrier.
+            // A DNS lookup would pin a virtual thread's carrier.
             Thread.ofPlatform().daemon().name("looks-at-" + address).start(() -> lookUntilEnd(address));
         }
     }
@@ -118,7 +118,7 @@ public final class FirstContact {
         }
     }
 
-    /** After a detour, the user's other addresses are probably no gRPC ports either. The broker tells the client of the others. */
+    /** After a redirect, the user's other addresses are probably not gRPC ports either. The client discovers the other brokers anyway. */
     private Contact contact(HostPort asked, Finding.Broker broker) {
         boolean isOwnChoice = !search.addresses().contains(asked);
         if (isOwnChoice) {

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The brokers and clusters that run on this machine at one moment. The process table is asked, because a file would outlive a cluster
- * that was killed.
+ * A snapshot of the brokers and clusters running on this machine. It comes from the process table, because a file would outlive a killed
+ * cluster.
  */
 record LocalBrokers(List<LocalProcess> processes) {
     static final LocalBrokers NONE = new LocalBrokers(List.of());
 
-    /** Looks through the processes that this user may see. A container's loopback is another one, so its processes are left out. */
+    /** Scans the processes that this user can see, except those in containers, which have their own loopback interface. */
     static LocalBrokers scan() {
         Optional<Path> ownNetwork = network("self");
         return new LocalBrokers(ProcessHandle.allProcesses()
@@ -26,14 +26,14 @@ record LocalBrokers(List<LocalProcess> processes) {
                 .toList());
     }
 
-    /** A process that is meant to listen at one of the addresses. */
+    /** A process that is expected to listen on one of the addresses. */
     Optional<LocalProcess> responsibleFor(List<HostPort> addresses) {
         return processes.stream()
                 .filter(process -> addresses.stream().anyMatch(process::serves))
                 .findFirst();
     }
 
-    /** The gRPC addresses of the running brokers of the {@code gokafka cluster} that one of the addresses belongs to. */
+    /** The gRPC addresses of the running brokers in the same {@code gokafka cluster} as one of the addresses. */
     List<HostPort> sameCluster(List<HostPort> addresses) {
         return processes.stream()
                 .filter(cluster -> cluster.isCluster() && addresses.stream().anyMatch(cluster::serves))
@@ -43,7 +43,7 @@ record LocalBrokers(List<LocalProcess> processes) {
                 .toList();
     }
 
-    /** The gRPC addresses of all brokers whose arguments name one. */
+    /** The gRPC addresses of all brokers that have one in their arguments. */
     List<HostPort> addresses() {
         return processes.stream()
                 .flatMap(process -> process.grpc().stream())
@@ -61,7 +61,7 @@ record LocalBrokers(List<LocalProcess> processes) {
         return info.arguments().flatMap(arguments -> LocalProcess.of(handle.pid(), parent, age, List.of(arguments)));
     }
 
-    /** The network namespace of a process. Empty for another user's process, and on systems other than Linux. */
+    /** A process's network namespace. Empty for another user's process, and on systems other than Linux. */
     private static Optional<Path> network(String pid) {
         try {
             return Optional.of(Files.readSymbolicLink(Path.of("/proc", pid, "ns", "net")));

@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A process of this machine that runs a broker or {@code gokafka cluster}, as far as its arguments tell. Pure.
+ * A local process that runs a broker or {@code gokafka cluster}, judging by its arguments. Pure.
  *
- * @param parent the id of the parent process; 0 if that is not known
- * @param grpc the gRPC address that the arguments of a broker name
- * @param ports the addresses at which the process, or its brokers, will listen
+ * @param parent the parent's process ID, or 0 if unknown
+ * @param grpc the gRPC address in a broker's arguments
+ * @param ports the addresses that the process or its brokers will listen on
  */
 record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort> grpc, List<HostPort> ports) {
-    /** A broker whose arguments name no address may have one in its file. So only a young one is expected at the defaults. */
+    /**
+     * A broker without an address in its arguments may have one in its file, so only a recently started one is expected on the default
+     * ports.
+     */
     private static final Duration YOUNG = Duration.ofSeconds(30);
 
     private static final Set<String> COMMANDS = Set.of("server", "join", "cluster");
@@ -26,7 +29,7 @@ record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort>
     private static final int HTTP_PORT = 8080;
     private static final int MAX_BROKERS = 9;
 
-    /** Recognises the launcher, and what the launcher becomes: {@code java ... -m io.gokafka.cli/io.gokafka.cli.Main server}. */
+    /** Recognizes the launcher script, and the JVM that it execs: {@code java ... -m io.gokafka.cli/io.gokafka.cli.Main server}. */
     static Optional<LocalProcess> of(long pid, long parent, Duration age, List<String> arguments) {
         for (int i = 0; i + 1 < arguments.size(); i++) {
             String word = arguments.get(i);
@@ -37,14 +40,14 @@ record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort>
                     return Optional.of(
                             command.equals("cluster") ? cluster(pid, parent, flags) : broker(pid, parent, age, flags));
                 } catch (IllegalArgumentException _) {
-                    return Optional.empty(); // that process is about to refuse its flags
+                    return Optional.empty(); // that process is about to reject its flags
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Whether a connection to this address is meant for this process. */
+    /** Whether a connection to this address would reach this process. */
     boolean serves(HostPort address) {
         return ports.stream()
                 .filter(own -> own.port() == address.port())
@@ -52,7 +55,7 @@ record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort>
                         own.isWildcard() ? isLoopback(address) : host(own).equals(host(address)));
     }
 
-    /** Whether the host is written as a loopback address. No name is resolved. */
+    /** Whether the host is a literal loopback address or name. Nothing is resolved. */
     static boolean isLoopback(HostPort address) {
         return host(address).startsWith("127.");
     }

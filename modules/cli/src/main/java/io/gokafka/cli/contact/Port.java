@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks what listens at an address, by the first bytes of its answer to a greeting in HTTP/2, which gRPC is spoken on. */
+/** Identifies what is listening on an address from the first bytes of its response to an HTTP/2 preface, the protocol under gRPC. */
 final class Port {
-    /** The preface of a connection, and a frame of settings that changes none (RFC 9113, 3.4). */
+    /** The connection preface and an empty SETTINGS frame (RFC 9113, section 3.4). */
     private static final byte[] GREETING =
             "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
 
-    /** ApiVersions 0 of Kafka's protocol, without a client id: size, key, version, correlation, -1. */
+    /** Kafka's ApiVersions v0 request without a client ID: size, key, version, correlation ID, -1. */
     private static final byte[] KAFKA_GREETING = {0, 0, 0, 10, 0, 18, 0, 0, 0x67, 0x6f, 0x6b, 0x61, -1, -1};
 
     private static final int KAFKA_CORRELATION = 0x676f6b61;
@@ -47,8 +47,8 @@ final class Port {
     }
 
     /**
-     * Connects and looks. Each step takes at most the timeout, except the resolution of the name. All addresses of the name are tried:
-     * {@code localhost} is also {@code ::1}, and a broker may listen on only one of them.
+     * Connects and identifies the server. Each step except name resolution is bounded by the timeout. All of the name's addresses are
+     * tried, because {@code localhost} is also {@code ::1} and a broker may listen on only one.
      */
     Finding look() {
         InetAddress[] hosts;
@@ -60,7 +60,7 @@ final class Port {
         return look(List.of(hosts));
     }
 
-    /** The first finding at an accepted connection. Otherwise silence counts more than a refusal. */
+    /** Returns the result of the first accepted connection. Failing that, a timeout takes precedence over a refusal. */
     Finding look(List<InetAddress> hosts) {
         List<Finding> failures = new ArrayList<>();
         for (InetAddress host : hosts) {
@@ -98,7 +98,7 @@ final class Port {
         } catch (SocketTimeoutException e) {
             return new Finding.Silent(address + " accepts connections but does not respond");
         } catch (IOException e) {
-            return closed(peer); // what some do without a word
+            return closed(peer); // some servers close without responding
         }
         if (start.length < 5) {
             return closed(peer);
@@ -112,14 +112,14 @@ final class Port {
         return http2(start, new DataInputStream(socket.getInputStream()));
     }
 
-    /** A server that confirms our settings speaks with us; one that says goodbye first tells why. */
+    /** A server that acknowledges our settings accepts us. One that sends GOAWAY first gives its reason. */
     private Finding http2(byte[] start, DataInputStream in) {
         try {
             int length = frameLength(start);
             int type = start[3];
             int flags = start[4];
             while (length <= LARGEST_FRAME && !(type == SETTINGS && (flags & ACK) != 0)) {
-                in.readInt(); // the stream
+                in.readInt(); // the stream ID
                 byte[] payload = new byte[length];
                 in.readFully(payload);
                 if (type == GOAWAY && length > 8) {
@@ -130,12 +130,12 @@ final class Port {
                 flags = in.readUnsignedByte();
             }
         } catch (IOException e) {
-            return new Finding.Broker(address, false); // it speaks HTTP/2: the client sees what comes of it
+            return new Finding.Broker(address, false); // it speaks HTTP/2, so leave the rest to the client
         }
         return new Finding.Broker(address, false);
     }
 
-    /** Our listener for Kafka's clients names the right port. */
+    /** Our Kafka listener's GOAWAY names the right port. */
     private Finding goodbye(String reason) {
         if (reason.contains("needs TLS")) {
             return new Finding.Broker(address, true);
@@ -143,7 +143,8 @@ final class Port {
         Matcher right = NATIVE.matcher(reason);
         return right.find()
                 ? signpost(right.group(1))
-                : new Finding.Closing(address + " closed the connection: " + reason.strip()); // it starts or stops
+                : new Finding.Closing(
+                        address + " closed the connection: " + reason.strip()); // it is starting or stopping
     }
 
     private Finding signpost(String grpc) {
@@ -159,18 +160,18 @@ final class Port {
         return ((header[0] & 0xff) << 16) | ((header[1] & 0xff) << 8) | (header[2] & 0xff);
     }
 
-    /** Kafka's brokers close a connection that begins with a request of 1.3 GB, as "PRI " is to them. */
+    /** A Kafka broker closes the connection, because it reads "PRI " as the size of a 1.3 GB request. */
     private Finding closed(SocketAddress peer) {
         try (Socket socket = connect(peer)) {
             new DataOutputStream(socket.getOutputStream()).write(KAFKA_GREETING);
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            in.readInt(); // the answer's size
+            in.readInt(); // the response size
             if (in.readInt() == KAFKA_CORRELATION) {
                 return new Finding.OtherProtocol(
                         address + " speaks only the Kafka protocol; this command requires a gokafka broker");
             }
         } catch (IOException e) {
-            // no Kafka either
+            // not Kafka either
         }
         return new Finding.Closing(address + " accepts connections but closes them immediately");
     }
@@ -183,7 +184,7 @@ final class Port {
                         + new HostPort(address.host(), 9092)));
     }
 
-    /** Our own status page knows where clients connect. */
+    /** A broker's HTTP status page has its gRPC address. */
     private Optional<String> nativeAddress(SocketAddress peer) throws SocketTimeoutException {
         try (Socket socket = connect(peer)) {
             String ask = "GET /cluster HTTP/1.0\r\nHost: " + address + "\r\n\r\n";

@@ -4,7 +4,7 @@ import io.gokafka.api.HostPort;
 import java.time.Duration;
 import java.util.function.BiFunction;
 
-/** Finds the broker behind one address, and follows a port that names the broker's gRPC port. For one thread. */
+/** Finds the broker at one address, following a redirect to its gRPC port. Not thread-safe. */
 final class Probe {
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
@@ -15,10 +15,10 @@ final class Probe {
     private Duration timeout = FIRST_TIMEOUT;
 
     /**
-     * Makes a probe.
+     * Creates a probe.
      *
      * @param hasTls whether the command is configured for TLS
-     * @param ports looks at one port, within a timeout
+     * @param ports checks one port, with a timeout
      */
     Probe(HostPort address, boolean hasTls, BiFunction<HostPort, Duration, Finding> ports) {
         this.address = address;
@@ -26,7 +26,7 @@ final class Probe {
         this.ports = ports;
     }
 
-    /** Looks once. The result is never a {@link Finding.Redirect}. */
+    /** Makes one attempt. The result is never a {@link Finding.Redirect}. */
     Finding look() {
         Finding finding = switch (at(address)) {
             case Finding.Redirect(HostPort grpc) -> follow(grpc);
@@ -34,12 +34,12 @@ final class Probe {
             case Finding other -> other;
         };
         if (finding instanceof Finding.Silent && timeout.compareTo(MAX_TIMEOUT) < 0) {
-            timeout = timeout.multipliedBy(2); // a busy broker would miss a fixed timeout each time
+            timeout = timeout.multipliedBy(2); // a busy broker would miss a fixed timeout every time
         }
         return finding;
     }
 
-    /** A signpost comes without TLS. So with TLS it chooses only the port, and never the host that gets the login. */
+    /** A redirect is not protected by TLS, so with TLS it may change only the port, never the host that receives the credentials. */
     private Finding follow(HostPort grpc) {
         HostPort onSameHost = new HostPort(address.host(), grpc.port());
         Finding found = at(hasTls ? onSameHost : grpc);

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Where a command looks for its first broker, and for how long.
+ * Where a command looks for its bootstrap broker, and for how long.
  *
- * @param addresses any ports of brokers: for gRPC, for Kafka clients or for HTTP; one that answers is enough
+ * @param addresses brokers' gRPC, Kafka or HTTP ports; one response is enough
  * @param hasTls whether the command is configured for TLS
- * @param asked how long the user wants to wait, if the user has said so
- * @param usual how long to wait otherwise for an address that does not refuse the connection
- * @param notes receives lines for the user while the search goes on
+ * @param asked the user's timeout, if any
+ * @param usual the default timeout for an address that does not refuse the connection
+ * @param notes receives progress messages for the user
  */
 public record Search(
         List<HostPort> addresses, boolean hasTls, Optional<Duration> asked, Duration usual, Consumer<String> notes) {

@@ -1,4 +1,4 @@
-/** Whether a broker listens where a command looks for one, before the command begins. */
+/** Checks that a broker is listening at the bootstrap address before a command starts. */
 @NullMarked
 package io.gokafka.cli.contact;
 

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Makes the file of a context. */
+/** Generates a context's file. */
 public final class ContextText {
-    /** A setting, or an option of JAAS, that names a file; and the beginning of the file's name. */
+    /** Matches a setting or JAAS option that names a file, up to the start of a relative file name. */
     private static final Pattern FILE = Pattern.compile(
             "((?:\\b(?:ssl|https)\\.\\w+\\.location|\\bassertion\\.file)\\s*+[=:]\\s*+[\"']?+|\\bendpoint\\.url\\s*+[=:]\\s*+[\"']?file\\\\?:)(?![/\\\\\"']|\\w\\\\?:|probe\\s*$|$)");
 
@@ -22,7 +22,7 @@ public final class ContextText {
 
     private ContextText() {}
 
-    /** A client's properties with these addresses. Relative names of files become absolute, so that the context works in any folder. */
+    /** A client's properties with these addresses. Relative file names are made absolute, so that the context works from any directory. */
     public static String of(List<HostPort> addresses, Optional<Path> properties) throws IOException {
         String here =
                 Matcher.quoteReplacement(Path.of("").toAbsolutePath().toString().replace('\\', '/') + "/");

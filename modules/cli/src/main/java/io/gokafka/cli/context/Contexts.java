@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A user's saved clusters. A context is a file of a Kafka client's properties, which only its owner can read. Throws {@link CliException} and {@link UncheckedIOException}. */
+/**
+ * A user's saved clusters. Each context is a Kafka client properties file that only its owner can read. Methods throw {@link CliException}
+ * and {@link UncheckedIOException}.
+ */
 public record Contexts(Path folder) {
     /** Selects a context for one shell. */
     public static final String VARIABLE = "GOKAFKA_CONTEXT";
@@ -22,7 +25,7 @@ public record Contexts(Path folder) {
     private static final String CURRENT = "current";
     private static final String NAME = "\\w[\\w.-]{0,63}";
 
-    /** Where the platform keeps a user's configuration; empty for a user without a home. */
+    /** Uses the platform's directory for user configuration. Empty if the user has no home directory. */
     public static Optional<Contexts> of(Terminal terminal) {
         return of(terminal, System.getProperty("os.name"));
     }
@@ -39,19 +42,19 @@ public record Contexts(Path folder) {
                 .map(base -> new Contexts(base.resolve("gokafka").resolve("contexts")));
     }
 
-    /** As {@link #of(Terminal)}, for a command that needs contexts. */
+    /** Like {@link #of(Terminal)}, but fails if there is no such directory. */
     public static Contexts required(Terminal terminal) {
         return of(terminal)
                 .orElseThrow(() -> CliException.usage(
                         "contexts require a user configuration directory; set HOME or XDG_CONFIG_HOME"));
     }
 
-    /** The context of commands that name no cluster. */
+    /** The context for commands that do not specify a cluster. */
     public static Optional<String> selected(Terminal terminal) {
         return terminal.variable(VARIABLE).or(() -> of(terminal).flatMap(Contexts::current));
     }
 
-    /** Sorted. */
+    /** The names, sorted. */
     public List<String> names() {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -68,7 +71,7 @@ public record Contexts(Path folder) {
         }
     }
 
-    /** The file of a context that exists. */
+    /** The file of an existing context. */
     public Path file(String name) {
         if (!exists(name)) {
             throw CliException.usage("context '" + name + "' does not exist" + Suggestions.didYouMean(name, names())
@@ -82,7 +85,7 @@ public record Contexts(Path folder) {
         return Files.exists(path(name));
     }
 
-    /** The context that {@link #use} has chosen. */
+    /** The context that {@link #use} selected. */
     public Optional<String> current() {
         try {
             Path file = folder.resolve(CURRENT);
@@ -94,7 +97,7 @@ public record Contexts(Path folder) {
         }
     }
 
-    /** Chooses a context that exists, or no context. */
+    /** Selects an existing context, or none. */
     public void use(Optional<String> name) throws IOException {
         name.ifPresent(this::file);
         write(folder.resolve(CURRENT), name.orElse("") + "\n");
@@ -105,7 +108,7 @@ public record Contexts(Path folder) {
         write(path(name), properties);
     }
 
-    /** Deletes a context that exists. */
+    /** Deletes an existing context. */
     public void delete(String name) throws IOException {
         Files.delete(file(name));
         if (current().equals(Optional.of(name))) {
@@ -121,7 +124,7 @@ public record Contexts(Path folder) {
         return folder.resolve(name + SUFFIX);
     }
 
-    /** Only its owner can read a temporary file, from its creation on. On Windows, the file inherits that from the user's profile. */
+    /** A temporary file is readable only by its owner from the start. On Windows, it inherits that from the user's profile. */
     private void write(Path file, String text) throws IOException {
         Path temporary = Files.createTempFile(Files.createDirectories(folder), ".", ".tmp");
         try {

@@ -1,4 +1,4 @@
-/** The clusters that a user has saved under names. */
+/** The clusters that a user has saved by name. */
 @NullMarked
 package io.gokafka.cli.context;
 

@@ -2,7 +2,7 @@ package io.gokafka.cli.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** A command cannot go on. The message is for the user: what is wrong, what is allowed, what to do. */
+/** A command cannot continue. The message tells the user what is wrong, what is allowed and what to do. */
 public final class CliException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class CliException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** The command line is wrong. */
+    /** The command line is invalid. */
     public static CliException usage(String message) {
         return new CliException(ExitCode.USAGE, message, null);
     }
 
-    /** It was tried, and failed. */
+    /** The operation was attempted and failed. */
     public static CliException failed(String message) {
         return new CliException(ExitCode.FAILED, message, null);
     }
@@ -28,17 +28,17 @@ public final class CliException extends RuntimeException {
         return new CliException(ExitCode.DRIFT, message, null);
     }
 
-    /** It was tried, and failed. */
+    /** The operation was attempted and failed. */
     public static CliException failed(String message, Throwable cause) {
         return new CliException(ExitCode.FAILED, message, cause);
     }
 
-    /** As another failure, with more to say. */
+    /** Wraps another failure with a fuller message. */
     public static CliException of(ExitCode exitCode, String message, Throwable cause) {
         return new CliException(exitCode, message, cause);
     }
 
-    /** How the process shall end. */
+    /** The process's exit code. */
     public ExitCode exitCode() {
         return exitCode;
     }

@@ -18,14 +18,14 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user is told of a failure.
+ * How a failure is reported to the user.
  *
  * @param message one line
- * @param exitCode how the process ends
- * @param isDefect whether it is a mistake of ours, so that the stack trace is shown without being asked for
+ * @param exitCode the process's exit code
+ * @param isDefect whether it is a bug, in which case the stack trace is always printed
  */
 public record ErrorReport(String message, ExitCode exitCode, boolean isDefect) {
-    /** Puts a failure into words. */
+    /** Describes a failure. */
     public static ErrorReport of(Throwable failure) {
         return switch (failure) {
             case CliException e -> report(e.getMessage(), e.exitCode());

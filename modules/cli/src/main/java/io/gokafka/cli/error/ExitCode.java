@@ -1,6 +1,6 @@
 package io.gokafka.cli.error;
 
-/** How the process ends; part of the public interface, and documented in {@code docs/reference/cli.md}. */
+/** The process's exit codes. They are part of the public interface, and documented in {@code docs/reference/cli.md}. */
 public enum ExitCode {
     OK(0, "success"),
     FAILED(1, "the operation failed, JSON output or an export is incomplete, or a broker stopped because of an error"),
@@ -22,7 +22,7 @@ public enum ExitCode {
         return code;
     }
 
-    /** For people. */
+    /** The description in the help and the reference. */
     public String meaning() {
         return meaning;
     }

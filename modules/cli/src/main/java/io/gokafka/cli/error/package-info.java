@@ -1,4 +1,4 @@
-/** What can go wrong with a command, and the exit codes. */
+/** Command failures and exit codes. */
 @NullMarked
 package io.gokafka.cli.error;
 

@@ -2,7 +2,7 @@ package io.gokafka.cli.io;
 
 import java.io.IOException;
 
-/** Nobody reads standard output any more, as after {@code | head}: the command ends quietly. */
+/** Standard output was closed by its reader, as with {@code | head}. The command exits quietly. */
 public final class BrokenPipeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** How much of a JSON object or array some bytes are. */
+/** Whether some bytes are all or part of a JSON object or array. */
 enum JsonText {
-    /** One whole object or array. */
+    /** A complete object or array. */
     WHOLE,
-    /** The beginning of one. */
+    /** The start of one. */
     BEGINNING,
     /** Anything else. */
     NONE;

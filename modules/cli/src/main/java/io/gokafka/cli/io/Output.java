@@ -7,10 +7,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output: buffered bytes, and text in UTF-8. Unlike {@link java.io.PrintStream} it does not swallow errors: a command
- * must not report success when the disk is full, nor go on when its reader has left.
+ * Buffered standard output, with text in UTF-8. Unlike {@link java.io.PrintStream}, it does not swallow errors, because a command must not
+ * report success when the disk is full, or keep running after its reader has exited.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 public final class Output {
     private static final int BUFFER_BYTES = 128 << 10;
@@ -18,12 +18,12 @@ public final class Output {
     private final OutputStream out;
     private boolean hasLostReader;
 
-    /** Output to a stream that is not buffered. */
+    /** Wraps an unbuffered stream. */
     public Output(OutputStream out) {
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     }
 
-    /** Writes bytes as they are. */
+    /** Writes bytes unchanged. */
     public void bytes(byte[] bytes) {
         try {
             out.write(bytes);
@@ -46,13 +46,13 @@ public final class Output {
         bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes text and ends the line. */
+    /** Writes text and a line feed. */
     public void line(String text) {
         text(text);
         octet('\n');
     }
 
-    /** Hands everything to the reader. Does nothing after a {@link BrokenPipeException}, so a command that goes on keeps its exit code. */
+    /** Flushes the buffer. Does nothing after a {@link BrokenPipeException}, so that a command that continues keeps its exit code. */
     public void flush() {
         if (hasLostReader) {
             return;

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines as keys and values. In text, empty lines at the end are no records. With keys, or where the first line is a JSON object or array,
- * blank lines are no records anywhere. For one thread.
+ * Splits lines into keys and values. In text, trailing empty lines are skipped. All blank lines are skipped if there are keys, or if the
+ * first line is a JSON object or array. Not thread-safe.
  */
 public final class RecordLines {
 
@@ -28,20 +28,20 @@ public final class RecordLines {
     private byte @Nullable [] readAhead;
 
     /**
-     * How records stand in lines.
+     * How to interpret lines.
      *
-     * @param source what is read, for messages
-     * @param separator what stands between key and value; empty: lines are values
-     * @param raw whether all bytes and lines count as they are
-     * @param isTyped whether a person types the lines, and expects each to be written at once
+     * @param source the input's name, for messages
+     * @param separator the bytes between key and value; empty if each line is a value
+     * @param raw whether to keep every byte and line unchanged
+     * @param isTyped whether a person is typing the lines, and expects each to be sent immediately
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Form(String source, Optional<byte[]> separator, boolean raw, boolean isTyped) {}
 
     /**
-     * Lines of a stream.
+     * Reads from a stream.
      *
-     * @param notes is told of lines that the user may not expect to be read in this way
+     * @param notes receives notes about lines that may be interpreted unexpectedly
      */
     public RecordLines(InputStream in, Form form, Consumer<String> notes) {
         this.form = form;
@@ -56,22 +56,22 @@ public final class RecordLines {
     /**
      * A line.
      *
-     * @param number its number, from 1
-     * @param key what stands before the first separator; null without one
+     * @param number its number, starting at 1
+     * @param key the bytes before the first separator; null without a separator
      * @param value the rest
      */
     @SuppressWarnings("ArrayRecordComponent") // a short-lived pair, never compared
     public record Line(long number, byte @Nullable [] key, byte[] value) {}
 
-    /** The number of the line that was read last, from 1. */
+    /** The number of the last line read, starting at 1. */
     public long number() {
         return number;
     }
 
     /**
-     * Passes over all lines before one.
+     * Skips all lines before this one.
      *
-     * @throws CliException when there are fewer
+     * @throws CliException if the input is too short
      */
     public void skipTo(long first) {
         isResumed = first > 1;
@@ -84,9 +84,9 @@ public final class RecordLines {
     }
 
     /**
-     * The next one, null at the end.
+     * Returns the next line, or null at the end.
      *
-     * @throws CliException when it cannot be read, has no separator, or begins a JSON document of several lines
+     * @throws CliException if it is unreadable, has no separator or starts a multiline JSON document
      */
     public @Nullable Line next() {
         if (held == null) {
@@ -100,7 +100,7 @@ public final class RecordLines {
         return next;
     }
 
-    /** Counts the empty lines before it: they are records only if something follows them, or if there is nothing else. */
+    /** Counts the empty lines that it skips, which are records only if something follows them or the input has nothing else. */
     private @Nullable Line nextWithText() {
         long first = number + 1;
         byte @Nullable [] line = read();
@@ -134,7 +134,7 @@ public final class RecordLines {
         }
     }
 
-    /** One broken JSON line may be a test of a consumer. So a document counts only if the next line continues it. */
+    /** A single broken JSON line may be a test for a consumer, so it counts as a document only if the next line continues it. */
     private void inspectFirst(byte[] line) {
         JsonText json = JsonText.of(line);
         isJsonLines = json == JsonText.WHOLE && form.separator().isEmpty();

@@ -6,19 +6,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the platform tells about the standard streams of this process. */
+/** What the platform reports about this process's standard streams. */
 final class StandardStreams {
     /** The launcher lists the descriptors that are terminals, as in {@code 02}. */
     private static final String TERMINALS_PROPERTY = "gokafka.terminals";
 
-    /** The words of Unix, and those of Windows in English. */
+    /** The error messages of Unix, and of Windows in English. */
     private static final List<String> READER_LEFT =
             List.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
 
     private StandardStreams() {}
 
     /** Without the launcher's list, as on Windows, Java knows only whether input and output are both a terminal. */
-    @SuppressWarnings("SystemConsoleNull") // since Java 25, a process without a terminal has no console again
+    @SuppressWarnings("SystemConsoleNull") // in Java 25, a process without a terminal has no console
     static boolean isTerminal(int descriptor) {
         String terminals = System.getProperty(TERMINALS_PROPERTY);
         if (terminals != null) {
@@ -37,7 +37,7 @@ final class StandardStreams {
         }
     }
 
-    /** Whether the message of a failed write says that nobody reads the pipe any more. */
+    /** Whether a write error's message indicates a broken pipe. */
     static boolean isBrokenPipe(String message) {
         return READER_LEFT.stream().anyMatch(message::contains);
     }

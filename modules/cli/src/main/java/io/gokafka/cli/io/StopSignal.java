@@ -5,36 +5,36 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a command end in good order on Ctrl-C and SIGTERM. The process then exits with 128 plus the signal's number, as is the
- * convention: the JVM sees to that, once its shutdown hooks are done.
+ * Lets a command shut down gracefully on Ctrl-C and SIGTERM. Once the shutdown hooks finish, the JVM exits with the conventional code of
+ * 128 plus the signal number.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class StopSignal {
     private final CountDownLatch finished = new CountDownLatch(1);
 
     /**
-     * Has something done when the process is told to stop, and then waits for the command to end.
+     * Registers an action to run on a signal, after which the process waits for the command to finish.
      *
-     * @param stop makes the command end soon; called on another thread
-     * @param timeout how long the command may take for it
+     * @param stop makes the command finish soon; called on another thread
+     * @param timeout how long to wait
      */
     public void onStop(Runnable stop, Duration timeout) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(stop, timeout), "stop"));
     }
 
-    /** The command has ended. */
+    /** Signals that the command has finished. */
     public void finished() {
         finished.countDown();
     }
 
     private void stopAndWait(Runnable stop, Duration timeout) {
         if (finished.getCount() == 0) {
-            return; // the process exits by itself
+            return; // a normal exit, not a signal
         }
         stop.run();
         try {
-            // Late or not, the process ends now: whoever sent the signal wants that more than good order.
+            // Exit even if the command is late: whoever sent the signal wants that more than a clean shutdown.
             var _ = finished.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a command has of the outer world; tests bring their own.
+ * A command's standard streams and environment. Tests supply their own.
  *
  * @param in standard input
  * @param source where standard input comes from
  * @param out standard output
  * @param err standard error
- * @param environment the environment's variables by name
- * @param isAttended whether all three streams are a terminal, so that a person can answer a question
+ * @param environment the environment variables
+ * @param isAttended whether all three streams are a terminal, so that a person can answer a prompt
  */
 public record Terminal(
         InputStream in,
@@ -23,21 +23,21 @@ public record Terminal(
         PrintStream err,
         Map<String, String> environment,
         boolean isAttended) {
-    /** Of a script. */
+    /** An unattended terminal, as in a script. */
     public Terminal(InputStream in, Source source, Output out, PrintStream err, Map<String, String> environment) {
         this(in, source, out, err, environment, false);
     }
 
     /** Where standard input comes from. */
     public enum Source {
-        /** Somebody may be waiting at it. */
+        /** A terminal, where someone may be waiting. */
         KEYBOARD,
-        /** There is none: {@code /dev/null}, as in containers and services. */
+        /** {@code /dev/null}, as in containers and services. */
         NOTHING,
         /** A file or a pipe. */
         DATA;
 
-        /** That of the process. */
+        /** The source of this process's standard input. */
         public static Source ofProcess() {
             if (StandardStreams.isTerminal(0)) {
                 return KEYBOARD;
@@ -46,24 +46,24 @@ public record Terminal(
         }
     }
 
-    /** A variable of the environment, unless it is unset or empty. */
+    /** An environment variable, unless it is unset or empty. */
     public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
     }
 
-    /** The same, with a variable set. */
+    /** Returns a copy with a variable set. */
     public Terminal with(String name, String value) {
         Map<String, String> changed = new HashMap<>(environment);
         changed.put(name, value);
         return new Terminal(in, source, out, err, changed, isAttended);
     }
 
-    /** Whether standard output is a screen. */
+    /** Whether standard output is a terminal. */
     public static boolean outputIsScreen() {
         return StandardStreams.isTerminal(1);
     }
 
-    /** Whether standard error is a screen, on which a line can be written over. */
+    /** Whether standard error is a terminal, on which a line can be overwritten. */
     public static boolean errorIsScreen() {
         return StandardStreams.isTerminal(2);
     }

@@ -90,7 +90,7 @@ final class AccessReader {
         });
     }
 
-    /** With {@code pattern}, the ACL is taken as it stands. Kafka's tools can store ACLs that the short form refuses as slips. */
+    /** With {@code pattern}, the ACL is taken literally, because Kafka's tools can store ACLs that the short form rejects as mistakes. */
     private static Acl acl(String user, Yaml rule, ResourceType type, Operation operation) {
         Yaml resource = rule.section(type.text());
         Optional<Yaml> pattern = rule.find("pattern");

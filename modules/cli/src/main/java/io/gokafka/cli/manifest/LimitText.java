@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Prefixes and their limits as commands and files write them. A mistake throws {@link IllegalArgumentException} or {@link ArithmeticException}. */
+/**
+ * Parses prefixes and their limits as they appear in commands and files. Invalid input throws {@link IllegalArgumentException} or {@link
+ * ArithmeticException}.
+ */
 public final class LimitText {
     private LimitText() {}
 
-    /** Reads {@code shop.*} or {@code shop.}. An empty variable in a script must not limit all topics. */
+    /** Parses {@code shop.*} or {@code shop.}. An empty variable in a script must not limit all topics. */
     public static String prefix(String text) {
         if (text.isEmpty() || !text.matches("[A-Za-z0-9._-]*\\*?")) {
             throw new IllegalArgumentException("'" + TerminalText.printable(text)
@@ -22,7 +25,7 @@ public final class LimitText {
         return text.replace("*", "");
     }
 
-    /** Warnings about limits so small that their unit was probably left out. */
+    /** Warnings about limits so small that their unit is probably missing. */
     public static List<String> doubts(Map<PrefixLimit, Long> limits) {
         return new TreeMap<>(limits)
                 .entrySet().stream()
@@ -38,7 +41,7 @@ public final class LimitText {
         };
     }
 
-    /** Reads what {@link PrefixLimit#text} writes. */
+    /** Parses the output of {@link PrefixLimit#text}. */
     public static long value(PrefixLimit kind, String text) {
         return switch (kind) {
             case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Quantities.number(text);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads and writes the section {@code limits} of a file. */
+/** Reads and writes a file's {@code limits} section. */
 final class LimitsSection {
     private static final List<String> KEYS =
             Stream.of(PrefixLimit.values()).map(PrefixLimit::key).toList();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a file declares, in the file's order. What a part leaves empty stays as the cluster has it. */
+/** What a file declares, in file order. Anything that it omits is left unchanged in the cluster. */
 public record Manifest(
         Optional<TargetCluster> target,
         List<Topic> topics,
@@ -20,7 +20,7 @@ public record Manifest(
     /**
      * A topic with its own settings.
      *
-     * @param unknown the lines of the settings that this program does not know: a plugin's settings, or misspelled names
+     * @param unknown the lines of settings that the CLI does not know, which are either a plugin's or misspelled
      */
     public record Topic(
             Place place,
@@ -30,19 +30,19 @@ public record Manifest(
             Map<String, String> settings,
             Map<String, Place> unknown) {}
 
-    /** A share group with the topics of its jobs, and its own settings in the brokers' form. */
+    /** A share group with its job topics, and its own settings in the form that brokers use. */
     public record Queue(Place place, String name, List<String> topics, Map<String, String> settings) {}
 
     /**
-     * A principal, which may log in by a certificate or a token too.
+     * A principal, which may also authenticate with a certificate or a token.
      *
      * @param hasPassword whether the user is expected to have a password
      */
     public record User(Place place, String name, Optional<Path> passwordFile, boolean hasPassword, List<Acl> acls) {}
 
-    /** The limits of a prefix of topics. The prefix has no star. */
+    /** The limits of a topic prefix, which is stored without its asterisk. */
     public record Limits(Place place, String prefix, Map<PrefixLimit, Long> values) {}
 
-    /** The limits of a user, a client id or an address. */
+    /** The quotas of a user, a client ID or an IP address. */
     public record Quota(Place place, QuotaEntity entity, Map<QuotaType, Double> limits) {}
 }

@@ -18,11 +18,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a file, and checks all that can be checked without a cluster. A mistake throws {@link CliException} with its line. */
+/** Reads a file, and validates everything that needs no cluster. An error throws {@link CliException} with its line number. */
 public final class ManifestReader {
     private ManifestReader() {}
 
-    /** Password files are named relative to the file. */
+    /** Password files are resolved relative to the file. */
     public static Manifest read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw CliException.usage(file + " is a directory; specify a single YAML file");
@@ -32,7 +32,7 @@ public final class ManifestReader {
         }
     }
 
-    /** The same for a stream that stands for a file. */
+    /** Reads a stream as if it were this file. */
     public static Manifest read(Path file, InputStream in) throws IOException {
         Yaml root = YamlReader.read(file.toString(), in)
                 .only(List.of("cluster", "topics", "queues", "users", "quotas", "limits"));

@@ -34,7 +34,7 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /** Writes a file that {@link ManifestReader} reads back unchanged. Pure. */
 public final class ManifestWriter {
-    /** Other text is quoted, so that readers of YAML 1.1 keep a name such as {@code 007} or {@code no} too. */
+    /** Other text is quoted, so that YAML 1.1 parsers also keep a name such as {@code 007} or {@code no}. */
     private static final Pattern PLAIN = Pattern.compile(
             "(?!(?i:y|n|yes|no|on|off|null)$)[A-Za-z_][\\w.-]*|0|-?[1-9]\\d*[A-Za-z]*|\\d+\\.\\d*[1-9]");
 
@@ -42,7 +42,7 @@ public final class ManifestWriter {
 
     private ManifestWriter() {}
 
-    /** The parts have the order of the manifest. */
+    /** Keeps the manifest's order. */
     public static String write(Manifest manifest) {
         Map<String, Object> root = new LinkedHashMap<>();
         manifest.target().ifPresent(target -> root.put("cluster", target.allowed()));
@@ -169,13 +169,13 @@ public final class ManifestWriter {
         return fields;
     }
 
-    /** A quota's limit as a file has it. */
+    /** A quota's limit as it is written in a file. */
     public static String limit(QuotaType type, double limit) {
         return withUnit(
                 type.key(), BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString());
     }
 
-    /** Each item of a list takes one line. */
+    /** Each list item gets one line. */
     private static Node node(Object value, FlowStyle style) {
         return switch (value) {
             case Map<?, ?> map ->

@@ -4,14 +4,14 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.error.CliException;
 import java.util.function.Supplier;
 
-/** A line of a file, from 1. */
+/** A line of a file, starting at 1. */
 public record Place(String file, int line) {
-    /** A mistake in this line, found before any change. */
+    /** An error on this line, found before any change. */
     public CliException mistake(String what) {
         return CliException.usage(this + ": " + what + "; nothing was changed");
     }
 
-    /** Runs a parser or a local check, and reports its refusal as a mistake in this line. */
+    /** Runs a parser or a local check, and reports a failure as an error on this line. */
     public <T> T parsed(Supplier<T> parser) {
         try {
             return parser.get();

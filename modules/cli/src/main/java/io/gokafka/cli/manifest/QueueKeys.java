@@ -7,16 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The settings of a share group that have a short key in the file, and a flag of {@code queues create}. */
+/** The share group settings that have a short key in the file and a flag in {@code queues create}. */
 public final class QueueKeys {
     public static final String ATTEMPTS = "share.delivery.count.limit";
     public static final String PAUSE = "share.retry.backoff.ms";
     public static final String MAX_PAUSE = "share.retry.backoff.max.ms";
 
-    /** The setting behind the key {@code topic}. */
+    /** The setting for the key {@code topic}. */
     public static final String TOPICS = "share.queue.topics";
 
-    /** The setting behind the key {@code ordered-by-key}. */
+    /** The setting for the key {@code ordered-by-key}. */
     public static final String ORDERING = "share.ordering.mode";
 
     /** The value of {@link #ORDERING} for a queue that is ordered by key. */
@@ -25,7 +25,7 @@ public final class QueueKeys {
     static final String UNORDERED = "none";
     static final String ORDERED_BY_KEY = "ordered-by-key";
 
-    /** By key. */
+    /** The settings by their short key. */
     static final SortedMap<String, String> SETTINGS = new TreeMap<>(Map.of(
             "attempts",
             ATTEMPTS,
@@ -38,12 +38,12 @@ public final class QueueKeys {
 
     private QueueKeys() {}
 
-    /** Whether a group with these settings keeps the order of each key. */
+    /** Whether a group with these settings is ordered by key. */
     public static boolean isOrdered(Map<String, String> settings) {
         return settings.getOrDefault(ORDERING, UNORDERED).strip().equals(BY_KEY);
     }
 
-    /** The topics that a group's settings list. */
+    /** The topics listed in a group's settings. */
     public static List<String> topicsIn(Map<String, String> settings) {
         return Stream.of(settings.getOrDefault(TOPICS, "").split(","))
                 .map(String::strip)

@@ -3,12 +3,12 @@ package io.gokafka.cli.manifest;
 import java.util.List;
 
 /**
- * The key {@code cluster} of a file.
+ * A file's {@code cluster} key.
  *
- * @param allowed the names or ids of the clusters that the file is for; not empty
+ * @param allowed the names or IDs of the clusters that the file is for; not empty
  */
 public record TargetCluster(Place place, List<String> allowed) {
-    /** An empty value is refused, because an unset variable of a template must not switch the guard off. */
+    /** Rejects an empty value, because an unset template variable must not disable the guard. */
     static TargetCluster read(Yaml value) {
         List<String> allowed = value.items().stream().map(Yaml::text).toList();
         if (allowed.isEmpty() || allowed.stream().anyMatch(String::isBlank)) {
@@ -17,7 +17,7 @@ public record TargetCluster(Place place, List<String> allowed) {
         return new TargetCluster(value.place(), allowed);
     }
 
-    /** Throws {@link io.gokafka.cli.error.CliException} for another cluster. A cluster without a name has the empty name. */
+    /** Throws {@link io.gokafka.cli.error.CliException} for any other cluster. An unnamed cluster has an empty name. */
     public void check(String name, String id) {
         if (!allowed.contains(name) && !allowed.contains(id)) {
             throw place.mistake("the file is for cluster " + String.join(" or ", allowed) + ", but this cluster has "

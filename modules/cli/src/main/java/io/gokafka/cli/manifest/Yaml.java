@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** A value of a YAML file. Each scalar stays text, so a topic {@code 007} or {@code no} keeps its name. A value of the wrong shape throws {@link CliException} with its line. */
+/**
+ * A YAML value. Scalars stay text, so a topic called {@code 007} or {@code no} keeps its name. A value of the wrong type throws {@link
+ * CliException} with its line number.
+ */
 sealed interface Yaml {
     Place place();
 
@@ -54,7 +57,7 @@ sealed interface Yaml {
         return text();
     }
 
-    /** A single value counts as a list of that value. */
+    /** A single value counts as a list of one. */
     default List<Yaml> items() {
         return switch (this) {
             case Nothing _ -> List.of();
@@ -73,7 +76,7 @@ sealed interface Yaml {
         };
     }
 
-    /** Refuses other keys: a misspelt key would leave something as it is. */
+    /** Rejects other keys, because a misspelled key would be silently ignored. */
     default Yaml only(List<String> keys) {
         for (Entry entry : entries()) {
             if (!keys.contains(entry.key())) {

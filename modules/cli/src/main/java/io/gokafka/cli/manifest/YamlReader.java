@@ -32,17 +32,17 @@ import org.snakeyaml.engine.v2.parser.Parser;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
-/** Builds the values of one file from the parser's events, within bounds. For one use; throws {@link CliException}. */
+/** Builds a file's values from the parser's events, with limits on size and depth. Single use; throws {@link CliException}. */
 final class YamlReader {
     static final int MAX_BYTES = 8 << 20;
     static final int MAX_DEPTH = 16;
 
-    /** An alias counts as all the values that it stands for. */
+    /** An alias counts as all the values that it expands to. */
     static final int MAX_VALUES = 1_000_000;
 
     private static final Pattern NULL = Pattern.compile("|~|null|Null|NULL");
 
-    /** A no-break or zero-width space where YAML needs a blank. Text that is copied from a web page has such spaces. */
+    /** A no-break or zero-width space where YAML needs a plain one, as in text copied from a web page. */
     private static final Pattern FALSE_BLANK =
             Pattern.compile("(?:^|[-:,\\[{]) *+[\\p{Zs}\\u200B&&[^ ]]|[\\p{Zs}\\u200B&&[^ ]] *+(?::|$)");
 

@@ -1,4 +1,4 @@
-/** The YAML file of {@code apply} and {@code export}: its model, its reader and its writer. Nothing here reaches a cluster. */
+/** The model, reader and writer for the YAML file of {@code apply} and {@code export}. Nothing here contacts a cluster. */
 @NullMarked
 package io.gokafka.cli.manifest;
 

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces keys and values by their decoded form, for output as text. Reports the first failure of each schema id and format. For one thread. */
+/**
+ * Replaces keys and values with their decoded form, for text output. Reports the first failure for each schema ID and format. Not
+ * thread-safe.
+ */
 public final class DecodedText {
     private static final int MAX_NOTES = 20;
 
@@ -25,7 +28,7 @@ public final class DecodedText {
         this.err = err;
     }
 
-    /** The record, with text in the place of what was decoded. */
+    /** The record with its key and value decoded. */
     public Record of(TopicPartition partition, Record record) {
         return new Record(
                 record.offset(),

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Copies settings during an import, and keeps a subject in mode {@code IMPORT} while the subject is changed. The registry's own mode stays, so
- * other subjects work as usual, and a read-only registry can be imported into. For one thread.
+ * Copies settings during an import, and keeps a subject in {@code IMPORT} mode while it is being changed. The global mode is untouched, so
+ * other subjects work as usual and a read-only registry can be imported into. Not thread-safe.
  */
 final class ImportedSettings {
     private final Schemas target;
     private final boolean isDryRun;
     private final Consumer<String> problems;
 
-    /** The subjects that this import has put into mode {@code IMPORT}, with their earlier settings. */
+    /** The subjects that this import has put into {@code IMPORT} mode, with their previous settings. */
     private final Map<String, SchemaSettings> before = new HashMap<>();
 
     private int changed;
@@ -38,7 +38,7 @@ final class ImportedSettings {
         return changed;
     }
 
-    /** Lets a subject take given ids and versions, until {@link #copy}. */
+    /** Lets a subject accept explicit IDs and versions until {@link #copy} is called. */
     void beginImport(String subject) {
         if (!before.containsKey(subject)) {
             SchemaSettings own = target.settings(subject).own();
@@ -47,7 +47,7 @@ final class ImportedSettings {
         }
     }
 
-    /** Sets what the source has set, and ends the mode {@code IMPORT}, also one that an interrupted import has left. */
+    /** Applies the source's settings and ends {@code IMPORT} mode, even if an interrupted import left it on. */
     void copy(String subject, SchemaSettings wanted) {
         boolean isRegistry = subject.equals(SchemaSettings.REGISTRY);
         try {
@@ -85,7 +85,7 @@ final class ImportedSettings {
         changed += count;
     }
 
-    /** A source tells its defaults as settings of its registry. */
+    /** A source reports its defaults as global settings. */
     private SchemaSettings inEffect() {
         var registry = target.settings(SchemaSettings.REGISTRY);
         return new SchemaSettings(

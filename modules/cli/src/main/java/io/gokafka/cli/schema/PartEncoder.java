@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the JSON of keys, or of values, into the wire format. Asks the cluster only when a schema is used. For one thread. */
+/** Serializes the JSON of keys or values into the wire format. It contacts the cluster only if a schema is used. Not thread-safe. */
 public final class PartEncoder {
     /**
-     * What the user has chosen by flags.
+     * The user's flags.
      *
      * @param part {@code key} or {@code value}
-     * @param schema the schema of all records; without one, only JSON lines that name an id are encoded
-     * @param message the Protobuf message of all records
+     * @param schema the schema of all records; without one, only JSON lines with a schema ID are encoded
+     * @param message the Protobuf message type of all records
      */
     public record Choice(String part, Optional<SchemaName> schema, Optional<String> message) {}
 
-    /** A key or a value does not fit its schema. */
+    /** A key or value does not match its schema. */
     public static final class Misfit extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -45,12 +45,12 @@ public final class PartEncoder {
         this.codec = codec;
     }
 
-    /** Whether a flag has chosen the schema. */
+    /** Whether a flag specifies the schema. */
     public boolean hasSchema() {
         return choice.schema().isPresent();
     }
 
-    /** Looks the chosen schema up, before somebody types records. To be called once, before {@link #encode}. */
+    /** Looks up the schema before the user types any records. Call it once, before {@link #encode}. */
     public void prepare() {
         if (choice.schema().isEmpty()) {
             return;
@@ -72,10 +72,10 @@ public final class PartEncoder {
     }
 
     /**
-     * The bytes to write. Null stays null.
+     * Returns the bytes to write, or null for null.
      *
-     * @param named what a JSON line says about the schema
-     * @throws Misfit that names the field
+     * @param named the schema that a JSON line specifies
+     * @throws Misfit with the name of the field that does not match
      */
     public byte @Nullable [] encode(byte @Nullable [] text, Optional<JsonRecord.Schema> named) {
         if (text == null || (!hasSchema() && named.isEmpty())) {

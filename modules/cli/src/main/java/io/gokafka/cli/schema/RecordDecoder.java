@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes keys and values in the formats that the user has chosen. A registry that does not answer fails the call, because bytes in the place of
- * JSON would look like a fault of the record. For one thread.
+ * Decodes keys and values in the user's chosen formats. If the registry does not respond, the call fails, because raw bytes instead of JSON
+ * would suggest that the record is bad. Not thread-safe.
  */
 public final class RecordDecoder {
     private static final int MAX_REMEMBERED = 10_000;
 
-    /** An id may be imported while a topic is followed. */
+    /** A missing ID may be imported while a topic is being followed. */
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
     private record Unusable(Decoding.Failed why, Deadline retry) {}
@@ -35,20 +35,22 @@ public final class RecordDecoder {
     private final Optional<DataFormat> values;
     private final Map<SchemaKey, Unusable> unusable = new HashMap<>();
 
-    /** The supplier is asked for each record that has an id, and returns the same codec each time. Without a format, the bytes stay. */
+    /**
+     * The supplier is called for each record with a schema ID, and always returns the same codec. Without a format, bytes are not decoded.
+     */
     public RecordDecoder(Supplier<SchemaCodec> codec, Optional<DataFormat> keys, Optional<DataFormat> values) {
         this.keys = keys;
         this.values = values;
         this.codec = codec;
     }
 
-    /** What a record's key is. */
+    /** Decodes a record's key. */
     public Decoding key(Record record) {
         return keys.map(format -> decode(format, record.key(), FramedBytes.ofKey(record)))
                 .orElse(new Decoding.Plain());
     }
 
-    /** What a record's value is. */
+    /** Decodes a record's value. */
     public Decoding value(Record record) {
         return values.map(format -> decode(format, record.value(), FramedBytes.ofValue(record)))
                 .orElse(new Decoding.Plain());

@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Copies the content of another registry into this one. Overwrites no schema, and can be repeated: it copies only what is missing. A version
- * that cannot be copied is reported, and so are the versions that reference it. For one use, by one thread.
+ * Copies another registry into this one. It never overwrites a schema and copies only what is missing, so it can be rerun. A version that
+ * cannot be copied is reported, along with those that reference it. Single use, and not thread-safe.
  */
 public final class RegistryImport {
-    /** Refusals of one version or setting. Any other failure ends the import. */
+    /** Errors that affect only one version or setting. Any other ends the import. */
     static final Set<ErrorCode> REFUSALS = Set.of(
             ErrorCode.INVALID_REQUEST,
             ErrorCode.INVALID_SUBJECT,
@@ -40,7 +40,7 @@ public final class RegistryImport {
     private final Map<SchemaName.Version, ListSchemas.Entry> hereByName = new HashMap<>();
     private final Map<Integer, ListSchemas.Entry> hereById = new HashMap<>();
 
-    /** The versions that are here as they are at the source. */
+    /** The versions that match the source. */
     private final Set<SchemaName.Version> copied = new HashSet<>();
 
     private final List<String> problems = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class RegistryImport {
     private int imported;
     private int deleted;
 
-    /** A dry run changes nothing, and does not find the schemas that this registry cannot parse. */
+    /** A dry run changes nothing, and does not detect schemas that this registry cannot parse. */
     public RegistryImport(Schemas target, OtherRegistry source, boolean isDryRun) {
         this.target = target;
         this.source = source;
@@ -84,7 +84,7 @@ public final class RegistryImport {
                 imported, copied.size() - imported, deleted, settings.changed(), source.notes(), List.copyOf(problems));
     }
 
-    /** Whether this import has put a subject into mode {@code IMPORT}. */
+    /** Whether this import has put a subject into {@code IMPORT} mode. */
     public boolean hasBegun() {
         return settings.hasBegun();
     }
@@ -119,7 +119,7 @@ public final class RegistryImport {
         copied.add(nameOf(version));
     }
 
-    /** An import below feature level 13 has left both out. */
+    /** Versions that old releases imported are stored without either. */
     private static boolean lacksGuidOrMetadata(ListSchemas.Entry here, Version version) {
         SchemaMetadata metadata = version.schema().metadata();
         return (version.guid().isPresent()
@@ -137,7 +137,7 @@ public final class RegistryImport {
             return Optional.of("IDs and versions must be at least 1 in this registry");
         }
         for (SchemaDefinition.Reference reference : version.schema().references()) {
-            // A version of this name that was not copied would be another schema than the source means.
+            // If that version was not copied, the reference would resolve to a different schema than at the source.
             if (!copied.contains(new SchemaName.Version(reference.subject(), reference.version()))) {
                 return Optional.of("it references " + reference.subject() + "@" + reference.version()
                         + ", which was not imported");
@@ -155,7 +155,7 @@ public final class RegistryImport {
                         + here.version().subject() + "@" + here.version().version());
     }
 
-    /** Registries print one schema in different ways, so this registry is asked when the texts differ. */
+    /** Registries format the same schema differently, so if the texts differ, this registry decides. */
     private boolean isSame(ListSchemas.Entry here, SchemaDefinition schema) {
         if (here.schema().equals(schema)) {
             return true;

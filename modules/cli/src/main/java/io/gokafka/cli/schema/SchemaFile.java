@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads a schema's file, and tells its format. */
+/** Reads a schema file and detects its format. */
 public final class SchemaFile {
-    /** UTF-8 takes up to three bytes for a {@code char}. */
+    /** UTF-8 takes up to three bytes per {@code char}. */
     private static final int MAX_BYTES = 3 * SchemaLimits.MAX_TEXT_LENGTH;
 
     private static final Set<String> ONLY_IN_AVRO = Set.of("record", "enum", "fixed", "map", "int", "long", "bytes");
@@ -30,7 +30,7 @@ public final class SchemaFile {
 
     private SchemaFile() {}
 
-    /** The text of a file, or of standard input for {@code -}. A file that is missing is a fault of the command line. */
+    /** Reads a file, or standard input for {@code -}. A missing file is a usage error. */
     public static String text(String file, InputStream standardInput) throws IOException {
         if (file.equals("-")) {
             return read("standard input", standardInput);
@@ -40,7 +40,7 @@ public final class SchemaFile {
         }
     }
 
-    /** The format by the file's name, or else by its content. Avro's schemas are often kept in {@code .json} files. */
+    /** Detects the format from the file's name, or else its content. Avro schemas are often kept in {@code .json} files. */
     public static Optional<String> type(String file, String text) {
         String name = file.toLowerCase(Locale.ROOT);
         if (name.endsWith(".avsc") || name.endsWith(".avro")) {
@@ -63,7 +63,7 @@ public final class SchemaFile {
         try {
             return JsonParser.parseString(text) instanceof JsonObject object ? object : new JsonObject();
         } catch (JsonParseException e) {
-            return new JsonObject(); // the registry tells the line and the column
+            return new JsonObject(); // the registry reports the line and column
         }
     }
 
@@ -74,7 +74,7 @@ public final class SchemaFile {
                 return path;
             }
         } catch (InvalidPathException e) {
-            // The same message as for a file that is missing.
+            // Reported as a missing file.
         }
         throw CliException.usage("file '" + file + "' does not exist; specify a schema file, or - for standard input");
     }

@@ -5,24 +5,24 @@ import io.gokafka.cli.error.CliException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A registered schema as a user names it: {@code id:7}, {@code orders-value@2}, or {@code orders-value} for the latest version. */
+/** How a user refers to a registered schema: {@code id:7}, {@code orders-value@2}, or {@code orders-value} for the latest version. */
 public sealed interface SchemaName {
-    /** A schema's id. */
+    /** A schema ID. */
     record Id(int id) implements SchemaName {}
 
     /** A version of a subject, or {@link SchemaVersion#LATEST}. */
     record Version(String subject, int version) implements SchemaName {}
 
     /**
-     * Reads a name. {@code SUBJECT@latest} names a subject that would otherwise be read as one of the other forms.
+     * Parses a name. {@code SUBJECT@latest} escapes a subject that looks like one of the other forms.
      *
-     * @param what the flag or the argument, for messages
+     * @param what the flag or argument, for error messages
      */
     static SchemaName parse(String what, String text) {
         return text.matches("id:[0-9]+") ? new Id(number(what, text.substring("id:".length()))) : version(what, text);
     }
 
-    /** Reads {@code SUBJECT[@VERSION]}. */
+    /** Parses {@code SUBJECT[@VERSION]}. */
     static Version version(String what, String text) {
         if (text.isEmpty()) {
             throw CliException.usage(what + " is empty; specify a subject, such as orders-value or orders-value@2");

@@ -1,4 +1,4 @@
-/** What the commands do with schemas: naming them, converting records, comparing texts, and importing another registry. */
+/** Schema support for the commands: naming schemas, converting records and importing another registry. */
 @NullMarked
 package io.gokafka.cli.schema;
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** The hosts that a broker's certificate is for. */
 public final class HostNames {
-    /** Each certificate is for these, so that commands work on a broker's own machine. */
+    /** Every certificate includes these, so that commands work on a broker's own machine. */
     static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
 
     private static final int MAX_NAMES = 200;
@@ -18,7 +18,7 @@ public final class HostNames {
 
     private HostNames() {}
 
-    /** Reads names and addresses that are separated by commas; throws {@link CliException} at a wrong one. */
+    /** Parses comma-separated names and addresses. Throws {@link CliException} for an invalid one. */
     public static List<String> parse(String text) {
         List<String> hosts = Arrays.stream(text.split(",", -1))
                 .map(host -> checked(host.strip().toLowerCase(Locale.ROOT)))
@@ -48,7 +48,7 @@ public final class HostNames {
         return !NAME.matcher(host).matches();
     }
 
-    /** Those that stand for one other machine each. */
+    /** The hosts that each identify one remote machine. */
     public static List<String> machines(List<String> hosts) {
         return hosts.stream()
                 .filter(host -> !LOOPBACK.contains(host) && !host.startsWith("*"))

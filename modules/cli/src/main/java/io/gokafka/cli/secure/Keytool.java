@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Makes keys and certificates with the JDK's {@code keytool}, which is in the image: the JDK has no API that signs a certificate. The
- * temporary key store has a random password, which goes through the environment.
+ * Creates keys and certificates with the JDK's {@code keytool}, which is in the image, because the JDK has no API for signing a
+ * certificate. The temporary key store's random password is passed through the environment.
  */
 final class Keytool {
     private static final String NEW = "new";
@@ -27,7 +27,7 @@ final class Keytool {
 
     private Keytool() {}
 
-    /** A certificate authority. */
+    /** Creates a certificate authority. */
     static KeyStore.PrivateKeyEntry authority(String name, int days) throws IOException, InterruptedException {
         return generate(
                 Optional.empty(),
@@ -36,7 +36,7 @@ final class Keytool {
                 List.of("bc:critical=ca:true,pathlen:0", "ku:critical=keyCertSign,cRLSign"));
     }
 
-    /** A certificate for clients, and for servers as well when it has hosts. */
+    /** Creates a client certificate, which is also a server certificate if it has hosts. */
     static KeyStore.PrivateKeyEntry certificate(
             KeyStore.PrivateKeyEntry authority, String subject, List<String> hosts, int days)
             throws IOException, InterruptedException {
@@ -52,7 +52,7 @@ final class Keytool {
         return generate(Optional.of(authority), subject, days, extensions);
     }
 
-    /** It is valid from yesterday on, for machines whose clocks are behind. */
+    /** Validity starts yesterday, for machines whose clocks are behind. */
     private static KeyStore.PrivateKeyEntry generate(
             Optional<KeyStore.PrivateKeyEntry> signer, String subject, int days, List<String> extensions)
             throws IOException, InterruptedException {
@@ -60,7 +60,7 @@ final class Keytool {
         Path file = Files.createTempFile("gokafka", ".p12");
         List<String> arguments = new ArrayList<>(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
         if (signer.map(own -> own.getPrivateKey().getAlgorithm().equals("EC")).orElse(true)) {
-            arguments.addAll(List.of("-sigalg", "SHA256withECDSA")); // for another key, keytool chooses
+            arguments.addAll(List.of("-sigalg", "SHA256withECDSA")); // for other key types, keytool picks the algorithm
         }
         arguments.addAll(List.of("-dname", subject, "-startdate", "-1d", "-validity", Integer.toString(days + 1)));
         arguments.addAll(List.of("-alias", NEW, "-keystore", file.toString(), "-storepass:env", PASSWORD_VARIABLE));

@@ -17,7 +17,10 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.SortedMap;
 
-/** Writes a certificate revocation list (RFC 5280, section 5) as DER. The JDK has no API for that, and keytool keeps no dates. Pure. */
+/**
+ * Writes a certificate revocation list (RFC 5280, section 5) as DER. The JDK has no API for that, and keytool does not preserve revocation
+ * dates. Pure.
+ */
 final class RevocationList {
     private static final int INTEGER = 2;
     private static final int BIT_STRING = 3;
@@ -34,9 +37,9 @@ final class RevocationList {
     private RevocationList() {}
 
     /**
-     * A list that lasts as long as its authority, so that nobody has to renew it.
+     * Signs a list that is valid for as long as its CA, so that it never needs renewing.
      *
-     * @param revoked when each serial number was revoked; at least one
+     * @param revoked when each serial number was revoked; not empty
      */
     static byte[] sign(KeyStore.PrivateKeyEntry authority, SortedMap<BigInteger, Instant> revoked, Instant now) {
         X509Certificate certificate = (X509Certificate) authority.getCertificate();
@@ -75,7 +78,7 @@ final class RevocationList {
         };
     }
 
-    /** Each list must have a higher number than the one before. */
+    /** Each list must have a higher number than the previous one. */
     private static byte[] number(Instant now) {
         return der(SEQUENCE, CRL_NUMBER, der(OCTET_STRING, integer(BigInteger.valueOf(now.toEpochMilli()))));
     }

@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Revokes certificates that the authority of a {@link SecureFolder} has signed. Throws {@link CliException} when it cannot. */
+/** Revokes certificates signed by the CA of a {@link SecureFolder}. Failures throw {@link CliException}. */
 public final class Revoker {
     private static final String OTHER_KEY = "Rerun the command with --ca-key and that CA's key file";
 
@@ -33,21 +33,21 @@ public final class Revoker {
     private final Path key;
     private final KeyStore.PrivateKeyEntry authority;
 
-    /** Reads the folder's authority. */
+    /** Uses the directory's own CA. */
     public Revoker(SecureFolder folder) {
         this.folder = folder;
         key = folder.path().resolve("ca.key");
         authority = folder.authority();
     }
 
-    /** Revokes for another authority in {@code ca.pem}, such as the old one during a rotation. */
+    /** Uses another CA in {@code ca.pem}, such as the old one during a rotation. */
     public Revoker(SecureFolder folder, Path key) {
         this.folder = folder;
         this.key = key;
         authority = folder.authority(key);
     }
 
-    /** The serial numbers of all certificates that the folder's authority has signed for a user; at least one. */
+    /** The serial numbers of all certificates that this CA has signed for a user; not empty. */
     public List<BigInteger> ofUser(String user) {
         List<BigInteger> serials = certificatesOf(user)
                 .filter(this::isOwn)
@@ -61,7 +61,7 @@ public final class Revoker {
         return serials;
     }
 
-    /** Fails when another authority in {@code ca.pem} has signed a certificate of the user that is not revoked, as while the authority is changed. */
+    /** Fails if the user has an unrevoked certificate from another CA in {@code ca.pem}, as happens during a rotation. */
     public void checkNoneIsLeft(String user) {
         List<X509Certificate> trusted = folder.certificatesIn("ca.pem");
         List<String> left = certificatesOf(user)
@@ -109,7 +109,7 @@ public final class Revoker {
         return certificate.getSerialNumber();
     }
 
-    /** A serial number that an operator has typed. Fails when the folder knows that another authority has signed that certificate. */
+    /** Checks a serial number that the operator typed. Fails if the certificate is known to be from another CA. */
     public BigInteger ofSerial(BigInteger serial) {
         List<X509Certificate> known = withSerial(serial);
         if (!known.isEmpty() && known.stream().noneMatch(this::isOwn)) {
@@ -122,7 +122,7 @@ public final class Revoker {
         return serial;
     }
 
-    /** Fails when the folder does not know a serial number, and another authority in {@code ca.pem} may have signed that certificate. */
+    /** Fails if the serial number is unknown and might belong to another CA in {@code ca.pem}. */
     private void checkAuthorityIsKnown(BigInteger serial) {
         if (withSerial(serial).isEmpty()
                 && !folder.certificatesIn("ca.pem").stream().allMatch(this::isOwn)) {
@@ -142,7 +142,7 @@ public final class Revoker {
                 .toList();
     }
 
-    /** Adds serial numbers to {@code revoked.pem}, and returns that file. The lists of other authorities stay in the file. */
+    /** Adds serial numbers to {@code revoked.pem} and returns that file, keeping the lists of other CAs. */
     public Path revoke(Collection<BigInteger> serials, Instant now) throws IOException {
         checkNotInUse(serials);
         Path file = folder.path().resolve("revoked.pem");
@@ -185,7 +185,7 @@ public final class Revoker {
         }
     }
 
-    /** A damaged file must not hold up a revocation. */
+    /** A damaged file must not block a revocation. */
     private List<X509Certificate> unlessDamaged(String name) {
         try {
             return folder.certificatesIn(name);
@@ -194,7 +194,7 @@ public final class Revoker {
         }
     }
 
-    /** Whether this revoker's key has signed a certificate. Only such a certificate can be revoked. */
+    /** Whether this CA signed a certificate, and so can revoke it. */
     public boolean isOwn(X509Certificate certificate) {
         return hasSigned(authority.getCertificate(), certificate);
     }

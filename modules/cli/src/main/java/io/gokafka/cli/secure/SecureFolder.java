@@ -30,26 +30,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files that secure one cluster. All are for their owner alone, and each is replaced in one step. All brokers share one certificate: a
- * broker has all rights anyway.
+ * The files that secure one cluster. Only their owner can read them, and each is replaced atomically. All brokers share one certificate,
+ * because every broker has all permissions anyway.
  */
 public record SecureFolder(Path path) {
-    /** Where it is unless the user says otherwise. */
+    /** The default directory. */
     public static final String DEFAULT = "secure";
 
-    /** How long an authority lasts, and so any certificate. */
+    /** The CA's validity, which is also the maximum for any certificate. */
     public static final int MAX_DAYS = 3650;
 
-    /** The users' certificates and the brokers' earlier ones, without their keys. Expired certificates are left out. */
+    /** The users' certificates and the brokers' previous ones, without their keys. Expired certificates are dropped. */
     static final String ISSUED = "issued.pem";
 
-    /** The kinds of alternative names that are hosts: DNS names and IP addresses (RFC 5280). */
+    /** The subject alternative name types for hosts: DNS names and IP addresses (RFC 5280). */
     private static final Set<Integer> HOST_KINDS = Set.of(2, 7);
 
-    /** With a unit, which the subjects of users lack: so no user's name makes a broker. */
+    /** Has an organizational unit, which user subjects lack, so that no user name can impersonate a broker. */
     private static final String BROKER_SUBJECT = "CN=broker,OU=gokafka brokers";
 
-    /** Makes everything; refuses to replace any file. */
+    /** Creates all files, and refuses to overwrite any. */
     public void init(List<String> hosts, int days) throws IOException, InterruptedException {
         checkAbsent("ca.key");
         KeyStore.PrivateKeyEntry authority =
@@ -77,12 +77,12 @@ public record SecureFolder(Path path) {
         }
     }
 
-    /** The name of the configuration for a machine, which is counted from 0. */
+    /** The name of a machine's configuration file. The index starts at 0. */
     public static String nodeFile(int index) {
         return "node" + (index + 1) + ".properties";
     }
 
-    /** Replaces the brokers' key and certificate, for the same hosts and some more. Returns the earlier certificate. */
+    /** Replaces the brokers' key and certificate, keeping its hosts and adding these. Returns the previous certificate. */
     public X509Certificate renew(List<String> moreHosts, int days) throws IOException, InterruptedException {
         Path file = path.resolve("broker.pem");
         KeyStore.PrivateKeyEntry authority = authority();
@@ -101,7 +101,7 @@ public record SecureFolder(Path path) {
         return earlier;
     }
 
-    /** Makes a user's key and certificate, as PEM and as properties. Returns the two files. */
+    /** Creates a user's key and certificate as PEM and as properties, and returns the two files. */
     public List<Path> certify(String user, int days) throws IOException, InterruptedException {
         KeyStore.PrivateKeyEntry authority = authority();
         KeyStore.PrivateKeyEntry own = Keytool.certificate(authority, "CN=" + user, List.of(), days);
@@ -109,7 +109,7 @@ public record SecureFolder(Path path) {
         List<Path> files = List.of(folder.resolve(user + ".pem"), folder.resolve(user + ".properties"));
         remember(Stream.concat(certificatesIn("clients/" + user + ".pem").stream(), Stream.of((X509Certificate)
                 own.getCertificate())));
-        // While the authority is changed, the brokers may show a certificate of either.
+        // During a CA rotation, brokers may present a certificate from either CA.
         String trusted =
                 certificatesIn("ca.pem").stream().map(SecureFolder::pem).collect(Collectors.joining());
         write(files.getFirst(), certificate(own) + key(own));
@@ -117,7 +117,7 @@ public record SecureFolder(Path path) {
         return files;
     }
 
-    /** A new certificate replaces the file of the earlier one, which stays valid until it is revoked. */
+    /** A new certificate overwrites the previous one's file, but that one stays valid until it is revoked. */
     private void remember(Stream<X509Certificate> certificates) throws IOException {
         Instant now = Instant.now();
         try (FileChannel _ = lock()) {
@@ -132,7 +132,7 @@ public record SecureFolder(Path path) {
         }
     }
 
-    /** Waits until no other command changes a list of the folder, or one change would undo the other. Closing releases the lock. */
+    /** Locks the directory's lists, so that concurrent commands do not undo each other's changes. Closing the channel releases the lock. */
     FileChannel lock() throws IOException {
         FileChannel channel =
                 FileChannel.open(path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -145,13 +145,13 @@ public record SecureFolder(Path path) {
         }
     }
 
-    /** The certificates in a file of the folder; none when the file does not exist. */
+    /** The certificates in one of the files; none if it does not exist. */
     List<X509Certificate> certificatesIn(String name) {
         Path file = path.resolve(name);
         return Files.exists(file) ? KeyFile.read(file, "").certificates() : List.of();
     }
 
-    /** The authority in {@code ca.pem} that {@code ca.key} belongs to. While the authority is changed, the file has two. */
+    /** The CA in {@code ca.pem} that matches {@code ca.key}. During a rotation, the file has two. */
     KeyStore.PrivateKeyEntry authority() {
         if (!Files.exists(path.resolve("ca.key"))) {
             throw CliException.usage(path.resolve("ca.key")
@@ -160,14 +160,14 @@ public record SecureFolder(Path path) {
         return authority(path.resolve("ca.key"));
     }
 
-    /** The authority in {@code ca.pem} that a key file belongs to. */
+    /** The CA in {@code ca.pem} that matches a key file. */
     KeyStore.PrivateKeyEntry authority(Path key) {
         KeyStore.PrivateKeyEntry found =
                 KeyFile.read(path.resolve("ca.pem"), "").identity(KeyFile.read(key, ""));
         return new KeyStore.PrivateKeyEntry(found.getPrivateKey(), new Certificate[] {found.getCertificate()});
     }
 
-    /** A warning when the authority ends before a certificate that is made now for so many days. */
+    /** A warning if the CA expires before a certificate issued now for this many days. */
     public Optional<String> authorityWarning(int days, Instant now) {
         Instant end =
                 ((X509Certificate) authority().getCertificate()).getNotAfter().toInstant();
@@ -197,7 +197,7 @@ public record SecureFolder(Path path) {
         }
     }
 
-    /** A temporary file is its owner's alone from the start. */
+    /** A temporary file is readable only by its owner from the start. */
     static void write(Path file, String text) throws IOException {
         Path fresh = Files.createTempFile(Objects.requireNonNull(file.getParent()), ".new", "");
         Files.writeString(fresh, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The texts of the files in a {@link SecureFolder}. Pure. */
+/** The contents of the files in a {@link SecureFolder}. Pure. */
 final class Templates {
     static final String ADMIN = "admin";
 
@@ -32,7 +32,7 @@ final class Templates {
 
     private Templates() {}
 
-    /** The whole configuration of the broker on one of the machines. All brokers found the cluster together. */
+    /** The complete configuration for one machine's broker. All brokers bootstrap the cluster together. */
     static String node(List<String> machines, int index) {
         String host = machines.get(index);
         StringBuilder text = new StringBuilder(BROKER.replace("each broker", "the broker on " + host))
@@ -71,7 +71,7 @@ final class Templates {
                 + trust(authority);
     }
 
-    /** A line of kcat's file cannot hold a certificate, so the file has the path that the user gave for the folder. */
+    /** kcat's file cannot embed a certificate, so it uses the directory path that the user gave. */
     static String kcat(List<String> machines, String password, Path authority) {
         return """
                 # Admin credentials for librdkafka: kcat -F THIS_FILE
@@ -91,7 +91,7 @@ final class Templates {
                 .stream().map(host -> new HostPort(host, KAFKA_PORT).toString()).collect(Collectors.joining(","));
     }
 
-    /** The certificate itself, not a path: so the file works wherever it is copied to. */
+    /** Embeds the certificate rather than its path, so that the file works wherever it is copied. */
     private static String trust(String authority) {
         return "ssl.truststore.type=PEM\n" + property("ssl.truststore.certificates", authority);
     }

@@ -1,4 +1,4 @@
-/** The folder that {@code gokafka secure} makes: a certificate authority, certificates, and configurations for brokers and clients. */
+/** The directory that {@code gokafka secure} creates, with a certificate authority, certificates, and broker and client configurations. */
 @NullMarked
 package io.gokafka.cli.secure;
 

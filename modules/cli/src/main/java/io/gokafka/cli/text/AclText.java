@@ -7,11 +7,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** ACLs as people write them, in flags and in files. Pure; a mistake throws {@link IllegalArgumentException}. */
+/** Parses and formats ACLs as they appear in flags and files. Pure; invalid input throws {@link IllegalArgumentException}. */
 public final class AclText {
     private AclText() {}
 
-    /** Also as Kafka spells them: {@code DescribeConfigs}. */
+    /** Also accepts Kafka's spelling, such as {@code DescribeConfigs}. */
     public static Operation operation(String name) {
         return Arrays.stream(Operation.values())
                 .filter(each -> each.text().replace("-", "").equalsIgnoreCase(name.replaceAll("[-_]", "")))
@@ -20,17 +20,17 @@ public final class AclText {
                         "unknown operation '" + name + "'; expected one of " + text(List.of(Operation.values()))));
     }
 
-    /** Whether an operation means something for a type of resource. */
+    /** Whether an operation applies to a resource type. */
     public static boolean fits(Operation operation, ResourceType type) {
         return operation == Operation.ALL || type.operations().contains(operation);
     }
 
-    /** Whether a name, or a prefix with {@code *} behind it, can match a resource. */
+    /** Whether a name, or a prefix followed by {@code *}, can match a resource. */
     public static boolean isPattern(ResourceType type, String pattern) {
         return type != ResourceType.TOPIC || pattern.matches("[\\w.-]*\\*?");
     }
 
-    /** Separated by commas. */
+    /** A comma-separated list. */
     public static String text(Collection<Operation> operations) {
         return operations.stream().map(Operation::text).collect(Collectors.joining(", "));
     }

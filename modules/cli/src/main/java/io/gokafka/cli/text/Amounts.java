@@ -3,18 +3,18 @@ package io.gokafka.cli.text;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Numbers as people read them. */
+/** Formats numbers for people. */
 public final class Amounts {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
 
     private Amounts() {}
 
-    /** A count, with thousands apart: {@code 1,234,567}. */
+    /** A count with thousands separators: {@code 1,234,567}. */
     public static String count(long count) {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
-    /** Bytes, in powers of a thousand: {@code 12.3 MB}. */
+    /** Bytes in decimal units: {@code 12.3 MB}. */
     public static String bytes(long bytes) {
         double amount = bytes;
         int unit = 0;
@@ -25,7 +25,7 @@ public final class Amounts {
         return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", amount, UNITS[unit]);
     }
 
-    /** Bytes a second. */
+    /** Bytes per second. */
     public static String rate(long bytes, Duration time) {
         return bytes((long) (bytes * 1e9 / Math.max(1, time.toNanos()))) + "/s";
     }
@@ -35,7 +35,7 @@ public final class Amounts {
         return String.format(Locale.ROOT, "%.1f s", time.toNanos() / 1e9);
     }
 
-    /** A time span in its two largest units: {@code 3d 4h}, {@code 12s}. */
+    /** A duration in its two largest units: {@code 3d 4h}, {@code 12s}. */
     public static String span(Duration time) {
         long seconds = time.toSeconds();
         if (seconds >= 86_400) {

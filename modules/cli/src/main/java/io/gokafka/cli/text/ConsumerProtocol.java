@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What Kafka's consumers tell each other in classic groups: the beginning of ConsumerProtocolSubscription and
- * ConsumerProtocolAssignment, which all their versions (0 to 3) have in common.
+ * Decodes what Kafka consumers exchange in classic groups: the leading fields of ConsumerProtocolSubscription and
+ * ConsumerProtocolAssignment, which are the same in versions 0 to 3.
  */
 public final class ConsumerProtocol {
     private ConsumerProtocol() {}
 
-    /** The topics that a subscription names; none when there is no subscription; empty when it is something else. */
+    /** The subscribed topics: an empty list if there is no subscription, or nothing if it has another format. */
     public static Optional<List<String>> topics(byte[] subscription) {
         return read(subscription, in -> list(in, Short.BYTES, ConsumerProtocol::text));
     }
 
-    /** The partitions of an assignment; none when there is no assignment; empty when it is something else. */
+    /** The assigned partitions: an empty list if there is no assignment, or nothing if it has another format. */
     public static Optional<List<TopicPartition>> partitions(byte[] assignment) {
         return read(
                 assignment,
@@ -29,7 +29,7 @@ public final class ConsumerProtocol {
                         .toList());
     }
 
-    /** Reads something; throws when the bytes end too early or make no sense. */
+    /** Reads one value, and throws if the bytes are truncated or invalid. */
     private interface Reader<T> {
         T read(ByteBuffer in);
     }
@@ -58,7 +58,7 @@ public final class ConsumerProtocol {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Memory is taken for elements that are there, not for those that a number promises. */
+    /** Allocates only for elements that are present, not for what the count claims. */
     private static <T> List<T> list(ByteBuffer in, int smallest, Reader<T> element) {
         int count = in.getInt();
         length(count, in.remaining() / smallest);

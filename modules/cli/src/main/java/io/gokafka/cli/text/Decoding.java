@@ -4,27 +4,27 @@ import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.search.DataFormat;
 import java.util.Optional;
 
-/** What became of a key or a value that was to be decoded. */
+/** The result of decoding a key or value. */
 public sealed interface Decoding {
 
-    /** The bytes have no schema id, or are null. */
+    /** The bytes have no schema ID, or are null. */
     record Plain() implements Decoding {}
 
     /**
-     * The bytes fit their schema.
+     * The bytes match their schema.
      *
      * @param json one JSON value on one line
-     * @param message which message of a Protobuf schema the bytes are
+     * @param message the message type within a Protobuf schema
      */
     record Json(int schemaId, String json, Optional<String> message) implements Decoding {}
 
-    /** The bytes name a schema, and stay bytes. */
+    /** The bytes refer to a schema, but could not be decoded with it. */
     record Failed(SchemaKey schema, String reason) implements Decoding {}
 
-    /** The bytes fit a format without a schema. */
+    /** The bytes match a format that has no schema. */
     record Scalar(DataFormat.Formatted content) implements Decoding {}
 
-    /** The bytes do not fit the format that the user has chosen, and stay bytes. */
+    /** The bytes do not match the user's chosen format. */
     record Misfit(String reason) implements Decoding {}
 
     /** The decoded form, which is printed and searched. */
@@ -36,7 +36,7 @@ public sealed interface Decoding {
         };
     }
 
-    /** Why the bytes are not decoded, although they should be. */
+    /** Why decoding failed, if it did. */
     default Optional<String> problem() {
         return switch (this) {
             case Failed failed -> Optional.of(failed.reason());

@@ -1,13 +1,13 @@
 package io.gokafka.cli.text;
 
-/** The backslash escapes of separators and templates, as a shell passes them on without reading them. */
+/** The backslash escapes in separators and templates, which the shell passes through uninterpreted. */
 final class Escapes {
     private Escapes() {}
 
     /**
-     * What a backslash before a character stands for.
+     * The character for an escape.
      *
-     * @throws IllegalArgumentException that says what is allowed
+     * @throws IllegalArgumentException with the valid escapes, if it is unknown
      */
     static char of(char c) {
         return switch (c) {

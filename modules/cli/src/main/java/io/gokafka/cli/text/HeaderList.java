@@ -4,14 +4,14 @@ import io.gokafka.api.record.Header;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Headers as users write them: {@code name=value,name=value}, also with blanks behind the commas. */
+/** Headers in the form {@code name=value,name=value}, with optional spaces after the commas. */
 public final class HeaderList {
     private HeaderList() {}
 
     /**
-     * Reads them.
+     * Parses a list.
      *
-     * @throws IllegalArgumentException that says what is allowed
+     * @throws IllegalArgumentException if it is invalid
      */
     public static List<Header> parse(String text) {
         List<Header> headers = new ArrayList<>();

@@ -25,11 +25,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that is read from a line in the form that {@link RecordJson} writes.
+ * A record parsed from a line in the format that {@link RecordJson} writes.
  *
  * @param value null for a tombstone
- * @param timestamp milliseconds since 1970; empty when the line has none, or a negative one
- * @param keySchema the schema that the line names for its key; the key is JSON text then
+ * @param timestamp epoch milliseconds; empty if missing or negative
+ * @param keySchema the schema that the line specifies for its key, which is then JSON text
  * @param valueSchema the same for the value
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -43,10 +43,10 @@ public record JsonRecord(
         Optional<Schema> valueSchema) {
     private static final String BASE64 = "Base64";
 
-    /** The schema by which a key or a value was decoded, and which of its Protobuf messages. */
+    /** The schema that decoded a key or value, and its Protobuf message type. */
     public record Schema(int id, Optional<String> message) {}
 
-    /** The fields of a line that are about the key, or about the value. They come in any order. */
+    /** A line's fields for the key or for the value, which may come in any order. */
     private static final class Part {
         private final String name;
         private JsonElement content = JsonNull.INSTANCE;
@@ -74,7 +74,7 @@ public record JsonRecord(
             }
         }
 
-        /** Without a schema id, a string is the record's text, as it is without schemas. */
+        /** Without a schema ID, a string is taken as plain text. */
         byte @Nullable [] bytes(boolean isEncoded) {
             if (binary != null || (schemaId == 0 && content.isJsonNull())) {
                 return binary;
@@ -101,15 +101,15 @@ public record JsonRecord(
     }
 
     /**
-     * Reads a line. The value must be there, and unknown fields are refused: a slip must not become a tombstone, or lose a key.
+     * Parses a line. The value is required and unknown fields are rejected, so that a typo cannot become a tombstone or lose a key.
      *
-     * @throws IllegalArgumentException that says what is wrong
+     * @throws IllegalArgumentException if the line is invalid
      */
     public static JsonRecord parse(byte[] line) {
         return parse(line, false, false);
     }
 
-    /** The same where flags have chosen schemas. A key or a value that is encoded may be any JSON value. */
+    /** Parses a line when flags specify schemas. A key or value that will be encoded may be any JSON value. */
     public static JsonRecord parse(byte[] line, boolean encodesKey, boolean encodesValue) {
         String text = Texts.utf8(line).orElseThrow(() -> new IllegalArgumentException("it is not valid UTF-8"));
         JsonReader json = new JsonReader(new StringReader(text));
@@ -194,7 +194,7 @@ public record JsonRecord(
         return new Header(new String(key, StandardCharsets.UTF_8), value);
     }
 
-    /** The next name. A field counts as the same one in both of its forms. */
+    /** Reads the next name. A field's text and Base64 forms count as duplicates. */
     private static String name(JsonReader json, Set<String> seen) throws IOException {
         String name = json.nextName();
         String field = name.replace(BASE64, "");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The Markdown that commands describe themselves in: paragraphs, lists, indented blocks and links. Pure. */
+/** Renders the Markdown in commands' descriptions: paragraphs, lists, indented blocks and links. Pure. */
 public final class Markdown {
     private static final String BLOCK = "    ";
     private static final String ITEM = "- ";
@@ -15,7 +15,7 @@ public final class Markdown {
 
     private Markdown() {}
 
-    /** The same Markdown, with one line for each paragraph and for each item of a list. */
+    /** Joins each paragraph and list item into one line. */
     public static String unwrapped(String markdown) {
         return Arrays.stream(markdown.stripTrailing().split("\n\n"))
                 .map(part ->
@@ -23,12 +23,12 @@ public final class Markdown {
                 .collect(Collectors.joining("\n\n"));
     }
 
-    /** Text for a terminal, without marks and without the targets of links. */
+    /** Plain text for a terminal, without markup or link targets. */
     public static String plain(String markdown) {
         return unwrapped(markdown).lines().map(Markdown::plainLine).collect(Collectors.joining());
     }
 
-    /** The pages that the links lead to, each page once. */
+    /** The distinct pages that the links point to. */
     public static List<String> pages(String markdown) {
         return LINK.matcher(markdown)
                 .results()
@@ -49,7 +49,7 @@ public final class Markdown {
                 : Wrapping.hanging("", text);
     }
 
-    /** Flags, fields of templates and text with its own quotes stand out by themselves. */
+    /** Flags, template fields and quoted text stand out without added quotes. */
     private static boolean needsQuotes(String code) {
         return !code.matches("(--|%|\\\\).+|.*['\"].*");
     }

@@ -6,10 +6,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Says on standard error how far long work has come: after its first second, one line that is written over on a screen; elsewhere a
- * line every ten seconds, as what is short needs none in a file.
+ * Reports the progress of long-running work on standard error. On a terminal, it overwrites one line, starting after a second. Otherwise it
+ * prints a line every ten seconds, so short work leaves nothing in a log.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 public final class Progress {
     private static final Duration QUIET = Duration.ofSeconds(1);
@@ -25,14 +25,14 @@ public final class Progress {
     private int width;
     private DoubleSupplier done = () -> 0;
 
-    /** Says nothing, and knows the time: for work at which somebody types. */
+    /** Only measures time, for when the user is typing. */
     public static Progress silent(PrintStream err, LongSupplier nanoClock) {
         Progress progress = new Progress(err, false, nanoClock);
         progress.due = Long.MAX_VALUE;
         return progress;
     }
 
-    /** Progress of work that begins now. */
+    /** Starts measuring now. */
     public Progress(PrintStream err, boolean screen, LongSupplier nanoClock) {
         this.err = err;
         this.screen = screen;
@@ -41,12 +41,12 @@ public final class Progress {
         due = (screen ? QUIET : FILE_EVERY).toNanos();
     }
 
-    /** Time since the work began. */
+    /** The time since the start. */
     public Duration elapsed() {
         return Duration.ofNanos(nanoClock.getAsLong() - began);
     }
 
-    /** Work was done; says so when it is time to. Cheap enough to be called for each record. */
+    /** Records progress, and prints it when due. Cheap enough to call for every record. */
     public void update(long records, long bytes) {
         if (isDue()) {
             show(Amounts.plural(records, "record") + ", " + Amounts.bytes(bytes) + ", " + Amounts.rate(bytes, elapsed())
@@ -55,20 +55,21 @@ public final class Progress {
     }
 
     /**
-     * The same of work whose size is known: with a bar.
+     * Shows a progress bar, for work of known size.
      *
-     * @param what is being done
-     * @param total bytes of all of it; an estimate will do
+     * @param what the activity
+     * @param total the total bytes, which may be an estimate
      */
     public void update(String what, long bytes, long total) {
         if (isDue()) {
-            int percent = (int) Math.clamp(100.0 * bytes / Math.max(1, total), 0, 99); // it says itself when it is done
+            int percent =
+                    (int) Math.clamp(100.0 * bytes / Math.max(1, total), 0, 99); // the caller announces completion
             show(bar(percent) + " " + what + ", " + Amounts.bytes(bytes) + ", " + Amounts.rate(bytes, elapsed())
                     + estimate((double) bytes / Math.max(1, total)));
         }
     }
 
-    /** Adds an estimate to the counts of records, by the part of the work that is done: 0 to 1, and 0 when that is not known. */
+    /** Adds a time estimate to the record counts. {@code part} is the fraction done, or 0 if unknown. */
     public void estimateBy(DoubleSupplier part) {
         done = part;
     }
@@ -96,7 +97,7 @@ public final class Progress {
         return true;
     }
 
-    /** Clears the line, so that what follows stands by itself. */
+    /** Clears the progress line. */
     public void end() {
         if (screen && width > 0) {
             err.print("\r" + " ".repeat(width) + "\r");

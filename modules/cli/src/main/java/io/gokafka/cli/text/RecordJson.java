@@ -30,7 +30,7 @@ public final class RecordJson {
         this(_ -> new Decoding.Plain(), _ -> new Decoding.Plain());
     }
 
-    /** Writes what the decoders can decode as JSON values, each with the id of its schema or the name of its format. */
+    /** Writes decodable keys and values as JSON, each with its schema ID or format name. */
     public RecordJson(Function<Record, Decoding> keys, Function<Record, Decoding> values) {
         this.keys = keys;
         this.values = values;

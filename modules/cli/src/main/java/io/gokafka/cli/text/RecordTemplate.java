@@ -13,12 +13,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How consumed records are shown as text: a template as {@code '%p %o %k %v'}, or names of fields, as {@code key,offset,value}, which
- * are separated by tabs. Keys and values are written byte for byte; those that are absent are empty. A line feed follows each record
+ * Formats consumed records as text, using either a template such as {@code '%p %o %k %v'} or field names such as {@code key,offset,value},
+ * whose values are separated by tabs. Keys and values are written unchanged, and null ones as nothing. A line feed follows each record
  * unless the template ends with one.
  */
 public final class RecordTemplate {
-    /** The value and nothing else, the default. */
+    /** The default, which prints only the value. */
     public static final RecordTemplate VALUE = parse("%v");
 
     private final List<Part> parts;
@@ -28,9 +28,9 @@ public final class RecordTemplate {
     }
 
     /**
-     * Reads a template or names of fields.
+     * Parses a template or a list of field names.
      *
-     * @throws IllegalArgumentException that says what is allowed
+     * @throws IllegalArgumentException if it is invalid
      */
     public static RecordTemplate parse(String text) {
         List<Part> parts = text.indexOf('%') >= 0 ? template(text) : names(text);
@@ -160,7 +160,7 @@ public final class RecordTemplate {
 
     private static Field field(char letter) {
         return Arrays.stream(Field.values())
-                .filter(f -> f.letter == (letter == 's' ? 'v' : letter)) // kcat's name of a value
+                .filter(f -> f.letter == (letter == 's' ? 'v' : letter)) // kcat's name for the value
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("%" + letter
                         + " is not a valid field; use %t topic, %p partition, %o offset, %T timestamp in ms, %D time,"

@@ -10,36 +10,37 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 
-/** Where to begin in a partition, as users say it. */
+/** A user-specified position in a partition. */
 public sealed interface StartPosition {
-    /** What is allowed, for messages. */
+    /** The valid forms, for error messages. */
     String ALLOWED =
             "expected beginning, end, an offset, a time such as 2025-06-01T12:00:00Z or '2025-06-01 14:00', or a relative time such as -1h, -30m or -7d";
 
-    /** The first record that there is. */
+    /** The log start offset. */
     record Beginning() implements StartPosition {}
 
-    /** After the last record that there is. */
+    /** The log end offset. */
     record End() implements StartPosition {}
 
     /**
-     * A record of a known offset.
+     * An explicit offset.
      *
      * @param offset 0 or more
      */
     record AtOffset(long offset) implements StartPosition {}
 
     /**
-     * The first record of a time or later.
+     * The first record at or after a time.
      *
      * @param time the time
      */
     record AtTime(Instant time) implements StartPosition {}
 
     /**
-     * Reads it, also by the names that Kafka's and other tools have for the two ends. A date without a time is its midnight; a time without a zone is the clock's.
+     * Parses a position, accepting other tools' names for the two ends. A date without a time means midnight, and a time without a zone is
+     * in the clock's zone.
      *
-     * @throws IllegalArgumentException that says what is allowed
+     * @throws IllegalArgumentException if it is invalid
      */
     static StartPosition parse(String text, Clock clock) {
         return switch (text) {
@@ -59,7 +60,7 @@ public sealed interface StartPosition {
         };
     }
 
-    /** As a question to a broker; a known offset is no question, and answered by {@link AtOffset} itself. */
+    /** The query that resolves this position. An {@link AtOffset} needs none. */
     default ListOffsets.Query query() {
         return switch (this) {
             case Beginning() -> new ListOffsets.Query.Earliest();
@@ -72,12 +73,12 @@ public sealed interface StartPosition {
     private static Instant ago(String text, Clock clock) {
         try {
             Duration ago = Quantities.duration(text.substring(1));
-            // A number without a unit would be milliseconds, and is more likely a mistaken offset.
+            // A number without a unit would be milliseconds, but is more likely a mistyped offset.
             if (!ago.isNegative() && !Character.isDigit(text.charAt(text.length() - 1))) {
                 return clock.instant().minus(ago);
             }
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
-            // The same message for all of them.
+            // Reported below.
         }
         throw unknown(text);
     }

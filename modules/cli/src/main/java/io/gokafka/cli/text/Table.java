@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Rows under headings, in columns: text to the left, numbers to the right. For one thread. */
+/** A text table, with text aligned left and numbers aligned right. Not thread-safe. */
 public final class Table {
     private static final String GAP = "  ";
 
@@ -18,12 +18,12 @@ public final class Table {
         this.headings = headings;
     }
 
-    /** A table without rows. */
+    /** Creates an empty table. */
     public static Table of(String... headings) {
         return new Table(List.of(headings));
     }
 
-    /** Adds a row; an empty cell is shown as a dash, so that columns can be counted. */
+    /** Adds a row. An empty cell is shown as a dash, so that scripts can count columns. */
     public Table row(Object... cells) {
         if (cells.length != headings.size()) {
             throw new IllegalArgumentException(cells.length + " cells for " + headings.size() + " headings");
@@ -35,7 +35,7 @@ public final class Table {
         return this;
     }
 
-    /** The lines, each with its line feed. */
+    /** Renders the table, ending each line with a line feed. */
     public String render() {
         List<Column> columns =
                 IntStream.range(0, headings.size()).mapToObj(this::column).toList();

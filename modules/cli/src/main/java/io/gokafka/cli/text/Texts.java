@@ -5,11 +5,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Text and bytes. */
+/** Text conversions. */
 public final class Texts {
     private Texts() {}
 
-    /** Bytes as text, if they are valid UTF-8. */
+    /** Decodes bytes if they are valid UTF-8. */
     public static Optional<String> utf8(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
@@ -22,7 +22,7 @@ public final class Texts {
     }
 
     /**
-     * Text with its escapes replaced: {@code \t} by a tab, and so on.
+     * Replaces escapes such as {@code \t}.
      *
      * @throws IllegalArgumentException for an unknown escape
      */

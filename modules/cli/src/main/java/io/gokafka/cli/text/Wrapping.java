@@ -2,9 +2,9 @@ package io.gokafka.cli.text;
 
 import java.util.List;
 
-/** Breaks the lines of the help. Pure. */
+/** Wraps the help text. Pure. */
 public final class Wrapping {
-    /** The most columns of a line, unless a single word is longer. */
+    /** The maximum line width, unless a single word is longer. */
     public static final int WIDTH = 100;
 
     private static final String CONTINUED = " \\";
@@ -12,12 +12,12 @@ public final class Wrapping {
 
     private Wrapping() {}
 
-    /** The text behind a label. Further lines begin in the column where the label ends. */
+    /** Wraps text after a label, with a hanging indent. */
     public static String hanging(String label, String text) {
         return lines(label, List.of(text.split(" ")), " ".repeat(label.length()), "");
     }
 
-    /** A line for a shell, broken before flags so that it can still be pasted. A comment moves above the line. */
+    /** Wraps a command line before its flags, so that it can still be pasted. A comment moves above the line. */
     public static String command(String indent, String line) {
         int comment = line.indexOf(COMMENT);
         if (comment >= 0) {

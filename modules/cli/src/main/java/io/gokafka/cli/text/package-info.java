@@ -1,4 +1,4 @@
-/** What people and programs read: tables, JSON, record templates; and what they write: times, amounts. */
+/** Output formats, such as tables, JSON and record templates, and parsers for what users type, such as times and headers. */
 @NullMarked
 package io.gokafka.cli.text;
 

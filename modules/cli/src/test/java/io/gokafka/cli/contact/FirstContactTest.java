@@ -99,7 +99,7 @@ class FirstContactTest {
         HostPort later = closedPort();
         AtomicInteger scans = new AtomicInteger();
         machine = () -> {
-            if (scans.incrementAndGet() == 3) { // later than a refusal is waited for
+            if (scans.incrementAndGet() == 3) { // later than a refused connection is retried
                 Thread.startVirtualThread(() -> serve(later.port(), SETTINGS_AND_ACK));
             }
             return new LocalBrokers(List.of(process(2, 1, "gokafka server --grpc-addr " + later)));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class SecureFolderTest {
-    /** One story, because each certificate starts a keytool. */
+    /** One test, because each certificate starts a keytool process. */
     @Test
     void certificatesAreMadeAndRevokedWhileTheAuthorityIsChanged(@TempDir Path root) throws Exception {
         SecureFolder old = new SecureFolder(Path.of("").toAbsolutePath().relativize(root.resolve("old")));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our TLS against the JDK's {@code SSLSocket}. It stands here, as this module makes certificates. */
+/** Our TLS against the JDK's {@code SSLSocket}. It is here because this module can create certificates. */
 @Timeout(300) // two keytools and 48 MiB of ciphers take over a minute on a busy machine
 @Tag("ci")
 class TlsSocketTest {

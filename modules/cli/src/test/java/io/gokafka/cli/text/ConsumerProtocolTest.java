@@ -15,7 +15,7 @@ class ConsumerProtocolTest {
     private static final byte[] ASSIGNMENT =
             HexFormat.of().parseHex("0001" + "00000001" + "00026162" + "00000002" + "0000000000000003" + "ffffffff");
 
-    /** Version 3, topics "ab" and "c", no user data, then what version 3 has more. */
+    /** Version 3, topics "ab" and "c", no user data, then the fields that version 3 adds. */
     private static final byte[] SUBSCRIPTION = HexFormat.of()
             .parseHex("0003" + "00000002" + "00026162" + "000163" + "ffffffff" + "00000000" + "ffffffffffff");
 
@@ -39,7 +39,7 @@ class ConsumerProtocolTest {
 
     @Test
     void assignmentThatEndsTooEarlyIsNone() {
-        int needed = ASSIGNMENT.length - 4; // user data is not looked at
+        int needed = ASSIGNMENT.length - 4; // user data is ignored
         for (int length = 1; length < needed; length++) {
             assertEquals(Optional.empty(), ConsumerProtocol.partitions(Arrays.copyOf(ASSIGNMENT, length)));
         }

@@ -78,7 +78,7 @@ class RecordTemplateTest {
                 bytes.toString(StandardCharsets.UTF_8));
     }
 
-    /** Through a batch, as the one that the client hands out. */
+    /** Goes through a batch, like a record from the client. */
     private static Record record(byte @Nullable [] key, byte @Nullable [] value, Header... headers) {
         return RecordBatchBuilder.single(2, key, value, List.of(headers))
                 .records()

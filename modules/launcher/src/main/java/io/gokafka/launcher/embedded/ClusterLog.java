@@ -7,9 +7,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The latest lines that the brokers of one test cluster have logged.
+ * The most recent log lines from one test cluster's brokers.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class ClusterLog {
     private static final int MAX_CHARACTERS = 1 << 20;
@@ -17,7 +17,7 @@ final class ClusterLog {
     private final Deque<String> lines = new ArrayDeque<>();
     private int characters;
 
-    /** Notes what the test does. */
+    /** Logs an action of the test. */
     void note(String action) {
         add("test", "---- " + action);
     }

@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A {@link TestHost} as a child process of a test's JVM. Each line of standard input is the number of a call and a command. The answer is a
- * line of standard output with the same number. Words are URL-encoded, and separated by spaces. The line {@code 0 ok} says that the host runs.
+ * Runs a {@link TestHost} in a child process of the test's JVM. Each line of standard input has a call number and a command, and the
+ * response is a line of standard output with the same number. Words are URL-encoded and separated by spaces. The line {@code 0 ok}
+ * announces that the host is running.
  *
- * <p>The process ends when its standard input ends, so the process also ends when its parent is killed.
+ * <p>The process exits when its standard input ends, so it does not outlive a killed parent.
  */
 public final class HostProcess {
     private HostProcess() {}

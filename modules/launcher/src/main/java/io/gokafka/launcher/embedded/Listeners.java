@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client ports of one run of a test broker. The ports can be closed before the broker, as clients of a killed broker get no more answers. The
- * gRPC port can be opened late, which keeps gRPC out of the start of a broker that only Kafka's clients use.
+ * The client ports of one run of a test broker. They can be closed before the broker, because a killed broker sends no more responses. The
+ * gRPC port can be opened late, so that a broker used only by Kafka clients starts without loading gRPC.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class Listeners implements AutoCloseable {
     private final Optional<HostPort> lateGrpc;
@@ -35,7 +35,7 @@ final class Listeners implements AutoCloseable {
         this.lateGrpc = lateGrpc;
     }
 
-    /** The broker, as its transports see it; empty before the first transport has started. */
+    /** The broker's request handler; empty until the first transport has started. */
     Optional<Requests> requests() {
         return Optional.ofNullable(requests);
     }
@@ -71,7 +71,7 @@ final class Listeners implements AutoCloseable {
             return new PostponedPort(lateGrpc.get());
         }
         if (plugin.name().equals("kafka")) {
-            plugins.awaitWarmUp(); // the broker starts this transport last, and the consensus after it
+            plugins.awaitWarmUp(); // the broker starts this transport last, just before consensus
         }
         Transport real = plugin.start(context);
         open.add(real);
@@ -87,7 +87,7 @@ final class Listeners implements AutoCloseable {
         }
     }
 
-    /** Closes all ports; further calls do nothing. */
+    /** Closes all ports. Idempotent. */
     @Override
     public synchronized void close() {
         postponed = null;

@@ -14,17 +14,19 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Keeps the lines of brokers out of a test's output, and gives each line to the log of its cluster. Loggers are static, so a line's broker is
- * known by the thread: threads inherit the broker from the thread that starts them. A line of a thread that brokers share goes to all clusters.
+ * Keeps brokers' log lines out of a test's output, and routes each to its cluster's log. Loggers are static, so a line's broker is
+ * identified by its thread, which inherits the broker from the thread that started it. Lines from shared threads go to all clusters.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class LogCapture extends Handler {
     private record Origin(ClusterLog log, int broker) {}
 
     private static final InheritableThreadLocal<Origin> ORIGIN = new InheritableThreadLocal<>();
 
-    /** Held, as the JDK forgets the handlers of loggers that nobody holds. The loggers that the test's own clients use are left alone. */
+    /**
+     * Strong references, because the JDK drops the handlers of unreferenced loggers. The loggers of the test's own clients are left alone.
+     */
     private final List<Logger> loggers = Stream.of(
                     "io.gokafka.api",
                     "io.gokafka.broker",
@@ -48,7 +50,7 @@ final class LogCapture extends Handler {
         }
     };
 
-    /** Runs an action, and the threads that the action starts, as a part of a broker. */
+    /** Runs an action, and any threads that it starts, on behalf of a broker. */
     static <T> T as(ClusterLog log, int broker, Supplier<T> action) {
         ORIGIN.set(new Origin(log, broker));
         try {
@@ -68,7 +70,7 @@ final class LogCapture extends Handler {
     }
 
     ClusterLog open() {
-        takeOverLoggers(); // a test's framework may have reset the JDK's logging
+        takeOverLoggers(); // a test framework may have reset the JDK's logging
         ClusterLog log = new ClusterLog();
         open.add(log);
         return log;

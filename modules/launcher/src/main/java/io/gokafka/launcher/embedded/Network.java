@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which brokers of a test cluster reach each other. Brokers are known by their numbers.
+ * Tracks which of a test cluster's brokers can reach each other. Brokers are identified by number.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class Network {
     /** The owner of an address that no broker has registered. */
@@ -23,7 +23,7 @@ final class Network {
     private final Set<Integer> unplugged = new HashSet<>();
     private final Map<Closeable, Link> connections = new HashMap<>();
 
-    /** Notes an address that a broker advertises. */
+    /** Registers an address that a broker advertises. */
     synchronized void register(HostPort address, int broker) {
         ownersByPort.put(address.port(), broker);
     }
@@ -36,7 +36,7 @@ final class Network {
         return from == to || !(unplugged.contains(from) || unplugged.contains(to));
     }
 
-    /** Notes a connection, to close it when one of its brokers is unplugged. Returns false when one of them is unplugged already. */
+    /** Registers a connection, so that it is closed when either broker is unplugged. Returns false if one already is. */
     synchronized boolean add(Closeable connection, int from, int to) {
         if (!connects(from, to)) {
             return false;
@@ -49,7 +49,7 @@ final class Network {
         connections.remove(connection);
     }
 
-    /** Closes a broker's connections with other brokers, and refuses new ones. */
+    /** Closes a broker's connections to other brokers, and refuses new ones. */
     void unplug(int broker) {
         List<Closeable> broken;
         synchronized (this) {

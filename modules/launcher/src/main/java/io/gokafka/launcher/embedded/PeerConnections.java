@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport by which one test broker asks the other brokers. Requests fail where the {@link Network} is cut. The real transport is opened for
- * the first request, as a single broker sends none, and loading gRPC would take much of its start.
+ * The transport for one test broker's requests to its peers, which fail where the {@link Network} is cut. The real transport opens on the
+ * first request, because a single broker sends none and loading gRPC would dominate its startup.
  */
 record PeerConnections(ClientTransportProvider plugin, Network network, int self) implements ClientTransportProvider {
     @Override

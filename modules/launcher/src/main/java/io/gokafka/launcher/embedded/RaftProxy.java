@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands before a broker's {@code raft-addr}, and passes on the connections that the {@link Network} allows.
+ * A proxy in front of a broker's {@code raft-addr} that forwards the connections that the {@link Network} allows.
  *
- * <p>The caller is known by what JGroups sends first: {@code bela}, a version (2 bytes), a length (2 bytes), and the caller's advertised address
- * of that length, which ends with the port. A caller over TLS stays unknown.
+ * <p>It identifies the caller from what JGroups sends first: {@code bela}, a version (2 bytes), a length (2 bytes), and the caller's
+ * advertised address, which ends with the port. A caller that uses TLS stays unknown.
  *
- * <p>Threading: virtual threads of its own, which end with {@link #close}.
+ * <p>It runs its own virtual threads, which end with {@link #close}.
  */
 final class RaftProxy implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RaftProxy.class.getName());

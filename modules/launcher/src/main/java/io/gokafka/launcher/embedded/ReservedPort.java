@@ -6,15 +6,15 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /**
- * A free port on loopback, which stays a broker's own across restarts. A socket that is bound and does not listen holds the port: the system
- * refuses connections to the port, and gives the port to nobody who asks for a free one.
+ * A free loopback port that a broker keeps across restarts. A socket that is bound but not listening holds it, so the OS refuses
+ * connections to the port and does not hand it out as a free one.
  *
- * <p>Threading: for one thread at a time.
+ * <p>Not thread-safe.
  */
 final class ReservedPort implements AutoCloseable {
     static final String HOST = "127.0.0.1";
 
-    /** Linux lets a listener bind beside the holding socket. */
+    /** Linux lets a listener bind alongside the holding socket. */
     private static final boolean CAN_SHARE = System.getProperty("os.name", "").equals("Linux");
 
     private final Socket holder = new Socket();
@@ -35,7 +35,7 @@ final class ReservedPort implements AutoCloseable {
         return address;
     }
 
-    /** Lets a listener bind the port. On other systems than Linux, that ends the reservation. */
+    /** Lets a listener bind the port. Outside Linux, this ends the reservation. */
     void allowListener() {
         if (!CAN_SHARE) {
             close();

@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The plugins of all test brokers of a JVM. Plugins are loaded once for each value of {@code plugin-dirs}: loading is most of a start's time,
- * and libraries keep their class loaders alive.
+ * The plugins shared by all test brokers in a JVM. They are loaded once per value of {@code plugin-dirs}, because loading takes most of the
+ * startup time and libraries keep their class loaders alive.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class SharedPlugins {
     private final Installation installation;
@@ -27,7 +27,7 @@ final class SharedPlugins {
         warmedUp = WarmUp.start(of(Settings.defaults()));
     }
 
-    /** To be called before the Kafka transport or the consensus is started. */
+    /** Call this before starting the Kafka transport or consensus. */
     void awaitWarmUp() {
         warmedUp.join();
     }

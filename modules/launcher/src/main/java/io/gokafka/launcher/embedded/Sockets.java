@@ -3,7 +3,7 @@ package io.gokafka.launcher.embedded;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Closes sockets whose data is not needed any more. */
+/** Closes sockets whose data is not needed. */
 final class Sockets {
     private static final System.Logger LOG = System.getLogger(Sockets.class.getName());
 

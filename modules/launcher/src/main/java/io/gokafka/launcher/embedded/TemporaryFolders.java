@@ -10,15 +10,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The folders of test clusters. The folder of a cluster that was not closed is deleted when the JVM ends. Its brokers are not stopped for that:
- * the shutdown hooks of a test, such as Spring's, still close their clients then.
+ * The directories of test clusters. If a cluster is not closed, its directory is deleted when the JVM exits. Its brokers keep running
+ * meanwhile, because a test's shutdown hooks, such as Spring's, may still be closing their clients.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class TemporaryFolders {
     private static final System.Logger LOG = System.getLogger(TemporaryFolders.class.getName());
 
-    /** A broker that runs may create or delete a file during an attempt. */
+    /** A running broker may create or delete a file during an attempt. */
     private static final int ATTEMPTS = 5;
 
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();

@@ -16,16 +16,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The brokers of one test, and what the test does to them. A method returns when the brokers have noticed its effect, so that a test needs no
- * sleep. A broker is <i>connected</i> while it runs and is not cut off.
+ * One test's brokers, and the operations on them. Each method returns once the brokers have noticed its effect, so tests need no sleeps. A
+ * broker is <i>connected</i> while it is running and not isolated.
  *
- * <p>Threading: safe for use by several threads, which take turns.
+ * <p>Thread-safe; calls are serialized.
  */
 final class TestCluster {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(2);
 
-    /** Further brokers of a cluster have no vote on the metadata. */
+    /** Any further brokers are not metadata voters. */
     private static final int MAX_VOTERS = 7;
 
     private final Path folder;
@@ -49,7 +49,7 @@ final class TestCluster {
         return log;
     }
 
-    /** The brokers join one after the other, so that a broker's number is its node id. Returns when the cluster can lose a broker. */
+    /** The brokers join one at a time, so that each one's number is its node ID. Returns once the cluster can tolerate losing a broker. */
     synchronized void start(List<Map<String, String>> settings) throws IOException, InterruptedException {
         for (Map<String, String> own : settings) {
             Optional<TestNode> first = nodes.stream().findFirst();
@@ -184,14 +184,14 @@ final class TestCluster {
         }
     }
 
-    /** Without a majority, brokers agree on nothing, and a new run of a broker does not become ready. */
+    /** Without a majority, brokers cannot agree on anything, and a restarted broker does not become ready. */
     private void settle() throws InterruptedException {
         if (hasMajorityOf(voters)) {
             await("the brokers to agree on which of them are up", this::isSettled);
         }
     }
 
-    /** Whether each connected broker serves, sees exactly the connected brokers, and knows one of them as the metadata's leader. */
+    /** Whether each connected broker is ready, sees exactly the connected brokers, and knows one of them as the metadata leader. */
     private boolean isSettled() throws InterruptedException {
         List<BrokerId> expected = connected().stream().map(TestNode::id).toList();
         for (TestNode node : connected()) {
@@ -223,7 +223,7 @@ final class TestCluster {
         return 2 * present > brokers.size();
     }
 
-    /** Asks all connected brokers, as some may not have heard of a new topic yet. */
+    /** Queries all connected brokers, because some may not know about a new topic yet. */
     private Metadata.Partition describe(String topic, int partition) throws InterruptedException {
         RuntimeException problem =
                 new IllegalStateException("no broker is serving requests; call restart or heal first");

@@ -13,10 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /**
- * Answers the commands of {@code gokafka-test}. A command is its name, the id of a cluster (except for {@code start}), and its arguments. An
- * answer is {@code ok} with the results, or {@code invalid} or {@code failed} with a message.
+ * Executes the commands of {@code gokafka-test}. A command consists of its name, a cluster ID (except for {@code start}) and its arguments.
+ * The response is {@code ok} with the results, or {@code invalid} or {@code failed} with a message.
  *
- * <p>Lifecycle: one host serves a JVM until the JVM ends. Threading: safe for use by several threads; a command blocks until it is done.
+ * <p>One host serves a JVM until it exits. It is thread-safe, and each command blocks until it is done.
  */
 public final class TestHost implements UnaryOperator<List<String>> {
     private static final int LINES_OF_A_FAILED_START = 40;
@@ -28,9 +28,9 @@ public final class TestHost implements UnaryOperator<List<String>> {
     private final AtomicLong lastId = new AtomicLong();
 
     /**
-     * Makes the host, and takes over the loggers of brokers.
+     * Creates the host, and takes over the brokers' loggers.
      *
-     * @param home the folder that holds {@code plugins}
+     * @param home the directory that contains {@code plugins}
      */
     public TestHost(Path home) {
         logs.takeOverLoggers();
@@ -98,7 +98,7 @@ public final class TestHost implements UnaryOperator<List<String>> {
      * Starts a cluster.
      *
      * @param settings triples of a broker's number (0 for all brokers), a key and a value
-     * @return the cluster's id and folder, then the Kafka address and the console link of each broker
+     * @return the cluster's ID and directory, followed by each broker's Kafka address and console link
      */
     private List<String> start(int brokers, List<String> settings) throws IOException, InterruptedException {
         List<Map<String, String>> chosen = TestSettings.ofEachBroker(brokers, settings);

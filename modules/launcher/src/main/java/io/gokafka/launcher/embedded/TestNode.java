@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One broker of a test cluster. The broker keeps its addresses and its data when it is killed and started again.
+ * One broker of a test cluster. It keeps its addresses and data when it is killed and restarted.
  *
- * <p>Threading: for one thread at a time.
+ * <p>Not thread-safe.
  */
 final class TestNode implements AutoCloseable {
     private static final long ANSWER_SECONDS = 30;
@@ -88,10 +88,10 @@ final class TestNode implements AutoCloseable {
     }
 
     /**
-     * Chooses the addresses, once, before the first start.
+     * Picks the addresses. Call it once, before the first start.
      *
-     * @param isAlone whether the cluster has no other broker
-     * @param member the broker through which this broker joins the cluster
+     * @param isAlone whether this is the cluster's only broker
+     * @param member the broker to join through
      */
     void prepare(boolean isAlone, Optional<TestNode> member) throws IOException {
         boolean testChoseGrpc =
@@ -114,9 +114,9 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Returns when the broker's parts run; {@link #isReady} tells when the broker serves requests. */
+    /** Returns once the broker's components are running. Use {@link #isReady} to see when it serves requests. */
     void start() throws IOException {
-        // A file of its own keeps the broker from reading the configuration of an installation on this machine.
+        // An explicit file keeps the broker from reading the configuration of an installation on this machine.
         Path noSettings = Files.writeString(folder.resolve("empty.properties"), "");
         LoadedConfig config = ConfigLoader.load(Optional.of(noSettings), Map.of(), settings);
         ports.forEach(ReservedPort::allowListener);
@@ -139,7 +139,7 @@ final class TestNode implements AutoCloseable {
         return broker != null;
     }
 
-    /** Throws {@link IllegalStateException} when the broker has stopped by itself. */
+    /** Throws {@link IllegalStateException} if the broker has stopped unexpectedly. */
     boolean isReady() {
         if (broker == null) {
             return false;
@@ -157,7 +157,7 @@ final class TestNode implements AutoCloseable {
         return List.of("preferred", "required").contains(settings.getOrDefault("security", "off"));
     }
 
-    /** The link to the console of a running broker, which stays valid across restarts. */
+    /** A running broker's console link, which stays valid across restarts. */
     URI console() {
         return Objects.requireNonNull(broker).console();
     }
@@ -175,7 +175,7 @@ final class TestNode implements AutoCloseable {
         return address;
     }
 
-    /** Opens the gRPC port, also for later starts. */
+    /** Opens the gRPC port, now and after each restart. */
     HostPort openGrpc() {
         lateGrpc = Optional.empty();
         return LogCapture.as(log, number, () -> {
@@ -184,7 +184,7 @@ final class TestNode implements AutoCloseable {
         });
     }
 
-    /** Asks the broker without a connection. Throws {@link RequestException}. */
+    /** Sends a request in process. Throws {@link RequestException}. */
     <R extends Response> R ask(Request<R> request) throws InterruptedException {
         CompletableFuture<R> answer = LogCapture.as(
                 log, number, () -> listeners.requests().orElseThrow().submit(request, TEST));
@@ -199,7 +199,7 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Breaks all connections first, so that the broker hands nothing over and says no goodbye. */
+    /** Breaks all connections first, so that the broker cannot hand over leadership or announce its shutdown. */
     void kill() {
         Broker running = broker;
         broker = null;

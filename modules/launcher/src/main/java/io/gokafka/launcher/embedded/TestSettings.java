@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The settings of a test broker: the test's own settings override defaults that remove waiting. docs/reference/test-broker.md lists the defaults. */
+/** A test broker's settings: the test's own, on top of defaults that remove delays. docs/reference/test-broker.md lists the defaults. */
 final class TestSettings {
     private static final Set<String> RESERVED =
             Set.of("id", "data-dir", "join-addr", "raft-addr", "raft-advertised-addr", "raft-peers", "transports");
@@ -33,9 +33,9 @@ final class TestSettings {
     private TestSettings() {}
 
     /**
-     * The settings of each broker, without addresses and folders. A setting for one broker overrides a setting for all.
+     * Each broker's settings, without addresses and directories. A setting for one broker overrides one for all.
      *
-     * @param triples a broker's number (0 for all brokers), a key and a value, and so on
+     * @param triples repeated groups of a broker's number (0 for all brokers), a key and a value
      */
     static List<Map<String, String>> ofEachBroker(int brokers, List<String> triples) {
         List<Map<String, String>> all = new ArrayList<>();

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Shortens the first start of a JVM, which is nearly all the loading of classes. While the broker starts its HTTP server, other threads start and
- * close the Kafka transport and the consensus once.
+ * Speeds up the first broker start in a JVM, which is almost all class loading. While the broker starts its HTTP server, other threads
+ * start and close the Kafka transport and consensus once.
  */
 final class WarmUp {
     private static final System.Logger LOG = System.getLogger(WarmUp.class.getName());
@@ -30,7 +30,10 @@ final class WarmUp {
         void run() throws IOException;
     }
 
-    /** The broker must wait for the result before it starts these plugins: two threads that initialize a library's classes can deadlock. */
+    /**
+     * The broker must wait for the result before starting these plugins, because two threads that initialize a library's classes can
+     * deadlock.
+     */
     static CompletableFuture<Void> start(Plugins plugins) {
         return CompletableFuture.allOf(beside(() -> kafka(plugins)), beside(() -> consensus(plugins)));
     }
@@ -44,7 +47,7 @@ final class WarmUp {
                         .start(task));
     }
 
-    /** The broker's own start reports what is wrong with a plugin. */
+    /** If a plugin is broken, the broker reports it when it starts. */
     private static boolean attempt(Exercise exercise) {
         try {
             exercise.run();

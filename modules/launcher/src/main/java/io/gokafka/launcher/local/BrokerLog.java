@@ -12,17 +12,17 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
-/** The log of a broker: compact lines on standard error, and libraries heard only when something is wrong. */
+/** Sets up a broker's log: compact lines on standard error, with only warnings and errors from libraries. */
 final class BrokerLog {
     private static final List<String> LIBRARIES = List.of("org.jgroups", "io.grpc", "io.netty", "com.google");
 
-    /** Held, as the JDK forgets the levels of loggers that nobody holds. */
+    /** Strong references, because the JDK drops the levels of unreferenced loggers. */
     @SuppressWarnings("UnusedVariable")
     private static Map<String, Logger> held = Map.of();
 
     private BrokerLog() {}
 
-    /** To be called before anything logs. */
+    /** Call this before anything logs. */
     static void configure(PrintStream err, boolean debug) {
         if (System.getProperty("java.util.logging.manager") == null) {
             System.setProperty("java.util.logging.manager", BrokerLogManager.class.getName());
@@ -41,17 +41,17 @@ final class BrokerLog {
         held.forEach((name, logger) -> logger.setLevel(levels.get(name)));
     }
 
-    /** Writes the summaries of repeated lines that are not due yet; for the end of the process. */
+    /** Writes the pending summaries of repeated lines, before the process exits. */
     static void flush() {
         Arrays.stream(Logger.getLogger("").getHandlers()).forEach(Handler::flush);
     }
 
-    /** Writes JSON from now on. */
+    /** Switches to JSON. */
     static void writeJson() {
         Arrays.stream(Logger.getLogger("").getHandlers()).forEach(handler -> handler.setFormatter(new JsonFormatter()));
     }
 
-    /** {@link java.util.logging.ConsoleHandler} would take a lock around the formatting, and its format from a file. */
+    /** {@link java.util.logging.ConsoleHandler} would hold a lock while formatting, and read its format from a file. */
     private static final class ErrorHandler extends Handler {
         private static final Duration SUMMARY_CHECK = Duration.ofSeconds(5);
 

@@ -3,17 +3,17 @@ package io.gokafka.launcher.local;
 import java.util.logging.LogManager;
 
 /**
- * Keeps the log working while a broker shuts down: the JDK's manager removes all handlers at the first sign of an exit, and what the
- * broker says of its graceful end would be lost. The process ends soon after, and standard error needs no closing.
+ * Keeps logging alive while a broker shuts down. The JDK's manager removes all handlers as soon as the JVM starts to exit, which would lose
+ * the shutdown messages. Standard error needs no closing.
  *
- * <p>The JDK makes it by its name, so it is public.
+ * <p>Public because the JDK instantiates it by name.
  */
 public final class BrokerLogManager extends LogManager {
-    /** For the JDK. */
+    /** Called by the JDK. */
     public BrokerLogManager() {}
 
     @Override
     public void reset() {
-        // On purpose nothing.
+        // Deliberately empty.
     }
 }

@@ -28,12 +28,12 @@ import java.util.function.Consumer;
 import java.util.logging.LogRecord;
 import java.util.stream.Collectors;
 
-/** A broker in this process: it runs until a signal or a fault stops it. */
+/** Runs a broker in this process until a signal or an error stops it. */
 public final class BrokerProcess {
 
     private static final String READY = " is ready: ";
 
-    /** What closing may take beyond what the configuration grants for handing over leadership. */
+    /** The time allowed for shutdown, on top of the configured time for handing over leadership. */
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
     /** Not static: the first logger fixes the JDK's log manager, so {@link #configureLogging} must come before it. */
@@ -56,7 +56,7 @@ public final class BrokerProcess {
         this.onStop = onStop;
     }
 
-    /** To be called before the broker's classes are used, as they begin to log when they are loaded. */
+    /** Call this before using the broker's classes, which start logging as they load. */
     public static void configureLogging(PrintStream err, boolean debug) {
         BrokerLog.configure(err, debug);
     }
@@ -89,8 +89,8 @@ public final class BrokerProcess {
         Plugins plugins = Plugins.discover(Installation.current().pluginFolders(config.settings()));
         Broker broker = Broker.start(config, plugins);
         Duration handover = BrokerConfig.from(config.settings()).shutdownTimeout();
-        // Beside the hook's thread: a close that never ended would keep the process, and with it the ports and the data
-        // directory.
+        // Close on another thread than the hook's: a close that hung would keep the process alive, holding its ports
+        // and data directory.
         onStop.accept(
                 () -> Thread.ofPlatform().daemon().name("closing").start(() -> close(broker)), handover.plus(MARGIN));
         URI console = broker.console();
@@ -134,7 +134,7 @@ public final class BrokerProcess {
         broker.close();
     }
 
-    /** Empty when the configuration is wrong: the broker tells all that is, as soon as its plugins are known. */
+    /** Empty if the configuration is invalid. The broker reports all errors once its plugins are loaded. */
     private static Optional<Path> dataDirectory(LoadedConfig config) {
         try {
             Path configured = BrokerConfig.from(config.settings()).dataDirectory();
@@ -144,7 +144,7 @@ public final class BrokerProcess {
         }
     }
 
-    /** The schema registry has a port by default only under {@code gokafka cluster}. */
+    /** Only {@code gokafka cluster} gives the schema registry a port by default. */
     static Optional<String> adviceOnRegistry(BrokerInfo broker) {
         return broker.endpoint(BrokerInfo.REGISTRY).isPresent()
                 ? Optional.empty()
@@ -153,12 +153,12 @@ public final class BrokerProcess {
                                 + " --set registry-addr=127.0.0.1:18081");
     }
 
-    /** Whether a line of a broker's output says that it serves requests. */
+    /** Whether a line of a broker's output announces that it is ready. */
     static boolean isReadyLine(String line) {
         return (line.startsWith("gokafka ") || line.contains("\"message\":\"gokafka ")) && line.contains(READY);
     }
 
-    /** A container's log has standard output and standard error together. */
+    /** A container's log merges standard output and standard error. */
     private static String asJson(String line) {
         LogRecord entry = new LogRecord(java.util.logging.Level.INFO, line);
         entry.setLoggerName(BrokerProcess.class.getName());

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** A broker in a process of its own. Its output is handed on line by line, from a thread that ends with it. */
+/** A broker in a child process. A thread forwards its output line by line until it exits. */
 final class ChildBroker {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
@@ -35,11 +35,11 @@ final class ChildBroker {
     }
 
     /**
-     * Starts it.
+     * Starts the process.
      *
-     * @param environment variables beside those of this process
-     * @param output receives each line that it writes
-     * @throws IOException when there can be no such process
+     * @param environment variables to add to this process's own
+     * @param output receives each line of output
+     * @throws IOException if the process cannot be started
      */
     static ChildBroker start(
             Path launcher, Node node, List<String> further, Map<String, String> environment, Consumer<String> output)
@@ -78,17 +78,19 @@ final class ChildBroker {
         return process.onExit().thenApply(Process::exitValue);
     }
 
-    /** Whether it serves requests. Its own word is needed too, because another process may answer at its address. */
+    /** Whether it serves requests. Its ready line is required too, because another process might respond at its address. */
     boolean isReady() {
         return saidReady.get() && answersReady();
     }
 
-    /** Asks it to stop in good order. By its handle, as {@link Process#destroy} would close the output that is still to come. */
+    /**
+     * Requests a graceful shutdown. Uses the handle, because {@link Process#destroy} would close the streams and lose the remaining output.
+     */
     void stop() {
         process.toHandle().destroy();
     }
 
-    /** Waits for its end, and enforces it when the time is up. */
+    /** Waits for the process to exit, and kills it after the timeout. */
     void awaitEnd(Duration timeout) throws InterruptedException {
         if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             process.toHandle().destroyForcibly();

@@ -15,7 +15,7 @@ final class HealthFile {
 
     private HealthFile() {}
 
-    /** Does nothing outside of the container images. */
+    /** Does nothing outside the container images. */
     static void write(HostPort configured, BrokerInfo broker) {
         String file = System.getProperty(PROPERTY);
         if (file == null) {

@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Gives a busy broker free heap. The launcher keeps the heap close to the live data, which suits an idle broker. Under load G1 would then mark
- * all the time, and its pauses would show in the latency of records. Does nothing when the user has set other ratios than the launcher's.
+ * Gives a busy broker more free heap. The launcher keeps the heap close to the live data, which suits an idle broker, but under load G1
+ * would mark continuously and its pauses would show in record latency. Does nothing if the user has overridden the launcher's ratios.
  */
 final class HeapHeadroom {
     private static final String MIN_FREE_RATIO = "MinHeapFreeRatio";
     private static final String MAX_FREE_RATIO = "MaxHeapFreeRatio";
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** About a hundred requests a second allocate so much in one interval. */
+    /** What about a hundred requests per second allocate in one interval. */
     private static final long BUSY_BYTES = 8 << 20;
 
     private static final long HEADROOM_BYTES = 128 << 20;
@@ -28,8 +28,8 @@ final class HeapHeadroom {
         /**
          * The ratios for a load.
          *
-         * @param allocated bytes in the last interval
-         * @param live bytes of the old generation
+         * @param allocated the bytes allocated in the last interval
+         * @param live the bytes in the old generation
          */
         static Ratios of(long allocated, long live) {
             if (allocated < BUSY_BYTES) {
@@ -42,14 +42,14 @@ final class HeapHeadroom {
 
     private HeapHeadroom() {}
 
-    /** Looks after the ratios from now on, on a thread of its own. */
+    /** Starts a thread that adjusts the ratios. */
     static void start() {
         Thread.ofPlatform().daemon().name("heap-headroom").start(HeapHeadroom::watch);
     }
 
     private static void watch() {
         try {
-            Thread.sleep(INTERVAL); // first, so that the start pays nothing
+            Thread.sleep(INTERVAL); // sleep first, so that startup does not pay for this
             HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
             Optional<MemoryPoolMXBean> old = IdleCollections.oldGeneration();
@@ -63,7 +63,7 @@ final class HeapHeadroom {
                 set = Ratios.of(
                         threads.getTotalThreadAllocatedBytes() - before,
                         old.get().getUsage().getUsed());
-                options.setVMOption(MAX_FREE_RATIO, "100"); // the JVM refuses a minimum above the maximum
+                options.setVMOption(MAX_FREE_RATIO, "100"); // the JVM rejects a minimum above the maximum
                 options.setVMOption(MIN_FREE_RATIO, Long.toString(set.least()));
                 options.setVMOption(MAX_FREE_RATIO, Long.toString(set.most()));
             }

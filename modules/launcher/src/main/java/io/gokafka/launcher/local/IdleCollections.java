@@ -6,27 +6,27 @@ import java.lang.management.MemoryPoolMXBean;
 import java.util.Optional;
 
 /**
- * Keeps the collections that give an idle broker's memory back at about 0.5 % of a core. Each looks at all that lives, so a broker with
- * thousands of partitions has them less often. Does nothing with another collector than G1, or another interval than the launcher's.
+ * Limits the periodic collections that return an idle broker's memory to about 0.5% of a core. Each one scans all live objects, so a broker
+ * with thousands of partitions collects less often. Does nothing unless the collector is G1 with the launcher's interval.
  */
 final class IdleCollections {
     private static final String OPTION = "G1PeriodicGCInterval";
     private static final long LAUNCHERS_MILLIS = 20_000;
 
-    /** So much is looked at in about 0.1 s. */
+    /** G1 scans this much in about 0.1 s. */
     private static final long BYTES_AN_INTERVAL = 64 << 20;
 
-    /** A heap of this size has almost nothing left to give back. */
+    /** A heap this small has almost nothing left to return. */
     private static final long SMALL_HEAP_BYTES = 32 << 20;
 
     private IdleCollections() {}
 
-    /** Looks after the interval from now on, on a thread of its own. */
+    /** Starts a thread that adjusts the interval. */
     static void start() {
         Thread.ofPlatform().daemon().name("idle-collections").start(IdleCollections::watch);
     }
 
-    /** Milliseconds from one collection to the next; 0 for none. G1 checks a 0 again each second, but any other value only when it has passed. */
+    /** The milliseconds between collections, or 0 for none. G1 rechecks a 0 every second, but any other value only once it has elapsed. */
     static long intervalFor(long oldBytes, long heapBytes) {
         if (heapBytes <= SMALL_HEAP_BYTES) {
             return 0;
@@ -34,7 +34,7 @@ final class IdleCollections {
         return LAUNCHERS_MILLIS * Math.max(1, oldBytes / BYTES_AN_INTERVAL);
     }
 
-    /** Empty with another collector than G1. */
+    /** Empty unless the collector is G1. */
     static Optional<MemoryPoolMXBean> oldGeneration() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals("G1 Old Gen"))
@@ -43,7 +43,7 @@ final class IdleCollections {
 
     private static void watch() {
         try {
-            Thread.sleep(LAUNCHERS_MILLIS); // first, so that the start pays nothing for it
+            Thread.sleep(LAUNCHERS_MILLIS); // sleep first, so that startup does not pay for this
             HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             Optional<MemoryPoolMXBean> old = oldGeneration();
             String set = Long.toString(LAUNCHERS_MILLIS);

@@ -8,7 +8,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 
-/** A log entry as one line of JSON: {@code time} in UTC, {@code level}, {@code logger}, {@code message}, and perhaps {@code exception}. */
+/**
+ * Formats a log entry as one line of JSON with {@code time} in UTC, {@code level}, {@code logger}, {@code message} and an optional {@code
+ * exception}.
+ */
 final class JsonFormatter extends Formatter {
     @Override
     public String format(LogRecord entry) {

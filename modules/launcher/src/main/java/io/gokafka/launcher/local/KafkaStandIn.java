@@ -6,7 +6,7 @@ import io.gokafka.broker.config.KafkaTranslation;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** What a broker does in addition when it runs in place of Kafka's container image. */
+/** The extra steps of a broker that replaces Kafka's container image. */
 public final class KafkaStandIn {
 
     /** Testcontainers and Quarkus wait for the first of Kafka's two log lines, and many scripts for the second. */
@@ -26,7 +26,7 @@ public final class KafkaStandIn {
         translation.warnings().forEach(line -> log.log(System.Logger.Level.WARNING, line));
     }
 
-    /** Stores the settings that live in the cluster, and returns the line that says so. Closes the broker if one is rejected. */
+    /** Stores the cluster-wide settings, and returns the line that announces readiness. Closes the broker if a setting is rejected. */
     String finishStart(Broker broker) throws InterruptedException {
         Map<String, String> defaults = translation.clusterDefaults();
         try {

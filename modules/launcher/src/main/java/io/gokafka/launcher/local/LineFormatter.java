@@ -10,7 +10,7 @@ import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/** A log record as one line, {@code 2025-06-01 12:00:00.123 INFO  replica.Replica: message}; a stack trace follows. */
+/** Formats a log record as one line, such as {@code 2025-06-01 12:00:00.123 INFO replica.Replica: message}, followed by any stack trace. */
 final class LineFormatter extends Formatter {
     private final DateTimeFormatter time =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
@@ -34,7 +34,7 @@ final class LineFormatter extends Formatter {
         return line.toString();
     }
 
-    /** The logger, or the class where it has no name: JGroups has such ones. */
+    /** The logger's name, or the class for an anonymous logger, which JGroups uses. */
     static String source(LogRecord entry) {
         String logger = entry.getLoggerName();
         return logger == null ? String.valueOf(entry.getSourceClassName()) : logger;
@@ -50,7 +50,7 @@ final class LineFormatter extends Formatter {
         return level.intValue() >= Level.INFO.intValue() ? "INFO " : "DEBUG";
     }
 
-    /** The last package and the class: {@code io.gokafka.broker.partition.replica.Replica} is {@code replica.Replica}. */
+    /** Keeps the last package and the class: {@code io.gokafka.broker.partition.replica.Replica} becomes {@code replica.Replica}. */
     private static String shortName(String logger) {
         int last = logger.lastIndexOf('.');
         int before = last < 0 ? -1 : logger.lastIndexOf('.', last - 1);

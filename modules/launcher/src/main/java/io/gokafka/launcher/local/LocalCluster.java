@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Brokers on this machine, in processes of their own, that are one cluster.
+ * A cluster of brokers that run as child processes on this machine.
  *
- * <p><b>Order of start.</b> Brokers with data are members already, and are started together: no one of them is ready before a majority
- * is there. They are told each other's replication addresses, as these may all be others than last time. New brokers join one of them; when
- * all are new, the first makes the cluster and the others join it.
+ * <p><b>Startup order.</b> Brokers with data are already members, and start together because none is ready without a majority. They are
+ * given each other's replication addresses, which may all have changed since the last run. New brokers join one of them. If all are new,
+ * the first bootstraps the cluster and the others join it.
  *
- * <p>For one thread, except {@link #stop}.
+ * <p>Not thread-safe, except for {@link #stop}.
  */
 public final class LocalCluster {
     private static final Duration PROBE_EVERY = Duration.ofMillis(100);
@@ -34,11 +34,11 @@ public final class LocalCluster {
     private volatile boolean stopping;
 
     /**
-     * A cluster that has not been started yet.
+     * Creates a cluster that has not started yet.
      *
-     * @param launcher the program that starts a broker
-     * @param further arguments of every broker
-     * @param err where the brokers' output goes, each line with its broker's id
+     * @param launcher the script that starts a broker
+     * @param further extra arguments for every broker
+     * @param err receives the brokers' output, with each line prefixed by its broker's ID
      */
     public LocalCluster(Path launcher, List<Node> nodes, List<String> further, PrintStream err) {
         this(launcher, nodes, further, err, System::nanoTime);
@@ -53,14 +53,14 @@ public final class LocalCluster {
     }
 
     /**
-     * Starts the brokers and waits until they are ready. There is no time limit: a busy machine or a long recovery is no failure.
+     * Starts the brokers and waits until they are ready. There is no timeout, because a busy machine or a long recovery is not a failure.
      *
-     * @throws LaunchException when a broker ends before all are ready
+     * @throws LaunchException if a broker exits before all are ready
      */
     public void start() throws IOException, InterruptedException {
         List<Node> members = nodes.stream().filter(Node::isMember).toList();
         List<Node> first = members.isEmpty() ? List.of(nodes.getFirst()) : members;
-        // When no broker has data, there is no former peer to wait for.
+        // If no broker has data, there are no former peers to wait for.
         launch(
                 first,
                 List.of("--set", members.isEmpty() ? "founding-wait=0ms" : "raft-peers=" + raftAddresses(members)));
@@ -70,7 +70,7 @@ public final class LocalCluster {
         awaitReady(rest);
     }
 
-    /** Returns when the last broker has ended; says so of each. */
+    /** Reports each broker's exit, and returns after the last. */
     public void awaitEnd() {
         CompletableFuture.allOf(children.stream()
                         .map(child -> child.ended().thenAccept(code -> tellEnd(child, code)))
@@ -78,7 +78,7 @@ public final class LocalCluster {
                 .join();
     }
 
-    /** Process ids, in the order of the nodes. */
+    /** The process IDs, in node order. */
     public List<Long> pids() {
         return nodes.stream()
                 .flatMap(node ->
@@ -87,9 +87,9 @@ public final class LocalCluster {
                 .toList();
     }
 
-    /** Stops the brokers in good order and waits for them; for any thread. */
+    /** Stops the brokers gracefully and waits for them. Thread-safe. */
     public void stop() {
-        synchronized (children) { // so that none is started that is not among them
+        synchronized (children) { // so that no broker starts after the list is taken
             stopping = true;
         }
         List<ChildBroker> running = childrenNow();
@@ -145,7 +145,7 @@ public final class LocalCluster {
         }
     }
 
-    /** Checks all brokers, because one that has ended may be the reason why another one never becomes ready. */
+    /** Checks all brokers, because one that has exited may be why another never becomes ready. */
     private void checkAlive() throws InterruptedException {
         for (ChildBroker child : childrenNow()) {
             if (!child.isAlive()) {

@@ -8,17 +8,17 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a broker that is out of direct memory, as the JVM does when its heap is used up: of errors that Java code throws,
- * {@code -XX:+ExitOnOutOfMemoryError} knows nothing, and a broker whose buffers are missing only limps on.
+ * Terminates a broker that is out of direct memory, as the JVM does when the heap is exhausted. {@code -XX:+ExitOnOutOfMemoryError} does
+ * not see errors thrown by Java code, and a broker without buffers would only limp on.
  *
- * <p>It is noticed in what is logged, by threads that end by it, and by a look at the memory once a second, as the error may land where nobody tells
- * of it. Safe for use by several threads.
+ * <p>It watches logged exceptions and uncaught ones, and also probes the memory once a second, because the error may be swallowed.
+ * Thread-safe.
  */
 final class MemoryGuard {
-    /** As the JVM's own end for want of memory. */
+    /** The same as the JVM's own out-of-memory exit. */
     private static final int EXIT_CODE = 3;
 
-    /** What a log takes to write: with less than that, nothing works. */
+    /** What writing to a log requires. With less, nothing works. */
     private static final int NEEDED_BYTES = 1 << 20;
 
     private static final int INTERVAL_MILLIS = 1_000;
@@ -28,16 +28,16 @@ final class MemoryGuard {
     private final Runnable end;
 
     MemoryGuard(PrintStream err) {
-        this(err, () -> Runtime.getRuntime().halt(EXIT_CODE)); // an orderly stop would need memory
+        this(err, () -> Runtime.getRuntime().halt(EXIT_CODE)); // a graceful shutdown would need memory
     }
 
-    /** @param end what ends the process */
+    /** @param end terminates the process */
     MemoryGuard(PrintStream err, Runnable end) {
         this.err = err;
         this.end = end;
     }
 
-    /** Looks after all threads, and after the memory. */
+    /** Starts watching all threads and the memory. */
     void start() {
         Thread.UncaughtExceptionHandler usual = Thread.getDefaultUncaughtExceptionHandler();
         Thread.setDefaultUncaughtExceptionHandler((thread, fault) -> {
@@ -52,7 +52,7 @@ final class MemoryGuard {
         Thread.ofPlatform().daemon().name("memory-guard").start(this::watch);
     }
 
-    /** Ends the process when a failure comes from a want of memory. */
+    /** Terminates the process if a failure was caused by running out of memory. */
     void check(@Nullable Throwable fault) {
         Throwable cause = fault;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
@@ -78,7 +78,7 @@ final class MemoryGuard {
                 Thread.sleep(INTERVAL_MILLIS);
                 if (limit - direct.getMemoryUsed() < NEEDED_BYTES) {
                     var _ = ByteBuffer.allocateDirect(
-                            NEEDED_BYTES); // which first waits for what a collection gives back
+                            NEEDED_BYTES); // allocation first waits for a collection to free memory
                 }
             }
         } catch (OutOfMemoryError e) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps a broker from being started empty instead of the one that is meant: so it goes when a new version is unpacked beside the old
- * one, and started without the old one's configuration.
+ * Prevents starting an empty broker by mistake, which happens when a new version is unpacked next to the old one and started without its
+ * configuration.
  */
 final class NewBroker {
     private static final int MAX_NAMES = 9;
@@ -22,9 +22,10 @@ final class NewBroker {
     private NewBroker() {}
 
     /**
-     * Refuses a broker that has no data and that nobody has named, where others have data or the older installation is configured.
+     * Refuses to start a broker that has no data and no explicit ID, if other brokers have data there or the older installation is
+     * configured.
      *
-     * @param source where its configuration is from, for people
+     * @param source where its configuration came from, for the message
      * @param data its data directory
      */
     static void check(LoadedConfig config, String source, Path data) {
@@ -49,7 +50,7 @@ final class NewBroker {
                         + id);
     }
 
-    /** Advice for a broker that nobody has named, and whose data lies beside the data of others, as after {@code gokafka cluster}. */
+    /** Advice for a broker without an explicit ID whose data is next to other brokers' data, as after {@code gokafka cluster}. */
     static Optional<String> adviceOnNeighbours(LoadedConfig config, Path data) {
         if (isMeant(config) || !Broker.isMember(data)) {
             return Optional.empty();
@@ -82,7 +83,7 @@ final class NewBroker {
                     .limit(MAX_NAMES)
                     .toList();
         } catch (IOException e) {
-            return List.of(); // the broker itself says what is wrong there
+            return List.of(); // the broker reports that problem itself
         }
     }
 }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A broker of a cluster on this machine.
+ * A broker in a local cluster.
  *
  * @param id its name
- * @param grpc where clients connect
- * @param kafka where Kafka clients connect, if the brokers serve them
- * @param raft where other brokers connect
- * @param http where its health can be asked
- * @param dataDirectory where it keeps its data
- * @param registry where its schema registry answers, if anywhere
+ * @param grpc its gRPC address
+ * @param kafka its Kafka address, if the brokers serve that protocol
+ * @param raft its replication address
+ * @param http its HTTP address, for health checks
+ * @param dataDirectory its data directory
+ * @param registry its schema registry address, if it has one
  */
 public record Node(
         String id,
@@ -26,17 +26,17 @@ public record Node(
         HostPort http,
         Path dataDirectory,
         Optional<HostPort> registry) {
-    /** A broker without a port for the schema registry. */
+    /** A broker without a schema registry port. */
     public Node(String id, HostPort grpc, Optional<HostPort> kafka, HostPort raft, HostPort http, Path dataDirectory) {
         this(id, grpc, kafka, raft, http, dataDirectory, Optional.empty());
     }
 
-    /** The same broker with the schema registry at this port of its HTTP host. */
+    /** Returns a copy with the schema registry on this port of its HTTP host. */
     Node withRegistry(int port) {
         return new Node(id, grpc, kafka, raft, http, dataDirectory, Optional.of(new HostPort(http.host(), port)));
     }
 
-    /** Whether it is a member already. */
+    /** Whether it is already a member of a cluster. */
     boolean isMember() {
         return Broker.isMember(dataDirectory);
     }

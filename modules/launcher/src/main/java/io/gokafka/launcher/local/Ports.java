@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Looks whether the ports of a cluster on this machine are free, before any broker is started. */
+/** Checks that a local cluster's ports are free, before any broker starts. */
 public final class Ports {
     private static final int STEP = 100;
     private static final int MAX_STEPS = 50;
@@ -17,9 +17,9 @@ public final class Ports {
     private Ports() {}
 
     /**
-     * Returns when all are free.
+     * Checks all ports.
      *
-     * @throws LaunchException that names those in use, and the flags for free ones
+     * @throws LaunchException with the ports in use, and the flags for free ones
      */
     public static void check(List<Node> nodes) {
         List<String> used = nodes.stream()
@@ -37,7 +37,7 @@ public final class Ports {
         }
     }
 
-    /** The brokers with ports for the schema registry, from this port on. */
+    /** Assigns schema registry ports, starting at this one. */
     public static List<Node> withRegistry(List<Node> nodes, int firstPort) {
         return IntStream.range(0, nodes.size())
                 .mapToObj(i -> nodes.get(i).withRegistry(firstPort + i))
@@ -45,8 +45,8 @@ public final class Ports {
     }
 
     /**
-     * The brokers with the first ports for the schema registry that are free, from this port on in steps of 100. Without such ports, the
-     * brokers as they are: a cluster is of use without the registry's port.
+     * Assigns the first free schema registry ports, searching from this one in steps of 100. If there are none, the brokers are returned
+     * unchanged, because a cluster is still useful without them.
      */
     public static List<Node> withFreeRegistry(List<Node> nodes, int wanted) {
         List<HostPort> others =
@@ -62,7 +62,7 @@ public final class Ports {
                 .orElse(nodes);
     }
 
-    /** Flags of ports that are free, if such are found nearby. */
+    /** The flags for free ports, if there are any nearby. */
     private static Stream<String> free(List<Node> nodes) {
         return IntStream.rangeClosed(1, MAX_STEPS)
                 .map(i -> i * STEP)
@@ -93,11 +93,11 @@ public final class Ports {
 
     private static boolean isFree(HostPort address) {
         try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true); // connections that have just ended are no listeners
+            socket.setReuseAddress(true); // recently closed connections do not count as listeners
             socket.bind(address.toSocketAddress());
             return true;
         } catch (IOException e) {
-            return false; // that is the answer
+            return false; // the port is in use
         }
     }
 }

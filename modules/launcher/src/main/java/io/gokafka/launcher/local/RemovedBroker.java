@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Answers the health probes in place of a broker that was removed from its cluster, under a supervisor that would restart each process
- * that exits. The chart takes the status 410 as proof that the pod may be dropped.
+ * Serves health probes in place of a removed broker, under a supervisor that would restart any process that exits. The Helm chart takes
+ * status 410 as proof that the pod can be dropped.
  */
 final class RemovedBroker implements HttpHandler {
     /** Has no {@code GOKAFKA_} prefix, because such variables are read as settings. */

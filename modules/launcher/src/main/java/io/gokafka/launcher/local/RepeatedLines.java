@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a flood of similar lines from burying the rest of a broker's log, such as one line for each of 10,000 partitions. The first lines of a
- * kind are written. Further lines are counted, and get one summary a minute, until a minute has passed without such a line.
+ * Keeps a flood of similar lines, such as one for each of 10,000 partitions, from burying the rest of a broker's log. The first lines of
+ * each kind are written. Later ones are counted and summarized once a minute, until a minute passes without any.
  *
- * <p>Lines are of one kind when they have the same logger, level, format and class of exception. A logger at the level debug writes every line.
+ * <p>Lines are of the same kind if they have the same logger, level, format and exception class. A logger at debug level writes every line.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class RepeatedLines {
     static final Duration PERIOD = Duration.ofMinutes(1);
@@ -35,14 +35,14 @@ final class RepeatedLines {
     private static final int NAMED_SUBJECTS = 3;
     private static final int MAX_FORMAT_LENGTH = 200;
 
-    /** Prefixes of the loggers that are never summed up. */
+    /** Prefixes of the loggers whose lines are never summarized. */
     static final List<String> COMPLETE = List.of(
-            // These loggers bound their lines themselves.
+            // These loggers limit their own output.
             "io.gokafka.broker.feature.management.incident.IncidentWatch",
             "io.gokafka.broker.hosting.Scrub",
             "io.gokafka.broker.security.",
             "io.gokafka.api.security.",
-            // Each line of these loggers is the only trace of lost records or offsets.
+            // Each line from these loggers is the only trace of lost records or offsets.
             "io.gokafka.broker.feature.group.HangingOffsets",
             "io.gokafka.broker.feature.group.LateTransactions",
             "io.gokafka.broker.feature.transaction.HangingTransactions",
@@ -58,7 +58,7 @@ final class RepeatedLines {
         this.nanos = nanos;
     }
 
-    /** Whether a line is to be written. If not, the line is counted for a summary. */
+    /** Whether to write a line. If not, it is counted for a summary. */
     boolean admits(LogRecord line) {
         String logger = LineFormatter.source(line);
         if (COMPLETE.stream().anyMatch(logger::startsWith)
@@ -80,12 +80,12 @@ final class RepeatedLines {
         }
     }
 
-    /** The summaries of the periods that have ended. To be called every few seconds. */
+    /** The summaries of the periods that have ended. Call this every few seconds. */
     List<LogRecord> dueSummaries() {
         return summaries(PERIOD);
     }
 
-    /** The summaries of all lines that were counted, for the end of the process. */
+    /** The summaries of all counted lines, before the process exits. */
     List<LogRecord> allSummaries() {
         return summaries(Duration.ZERO);
     }
@@ -108,7 +108,7 @@ final class RepeatedLines {
         return summaries;
     }
 
-    /** A line without a format of its own is known by its words without digits: names of partitions, ids and addresses have digits. */
+    /** A line without a format string is identified by its words that have no digits, because partition names, IDs and addresses do. */
     private String format(LogRecord line) {
         String format = String.valueOf(line.getMessage());
         if (hasFormat(line)) {
@@ -131,11 +131,11 @@ final class RepeatedLines {
         return line.getLevel().intValue() >= Level.WARNING.intValue();
     }
 
-    /** The lines of one kind since a moment. */
+    /** The lines of one kind in the current period. */
     private final class Period {
         private final long began;
 
-        /** By the first value in the format, which names the group or the partition. */
+        /** Keyed by the first format argument, which names the group or partition. */
         private final Map<String, Long> subjects = new HashMap<>();
 
         private int toWrite;
@@ -163,7 +163,7 @@ final class RepeatedLines {
             return false;
         }
 
-        /** A summary of errors is a warning: the summary comes late, and tells of no new error. */
+        /** A summary of errors is only a warning, because it comes late and reports no new error. */
         Optional<LogRecord> summary(long now) {
             return Optional.ofNullable(last).map(line -> {
                 LogRecord summary = new LogRecord(

@@ -1,4 +1,4 @@
-/** Brokers on this machine: in this process, or in processes of their own. */
+/** Runs brokers on this machine, in this process or as child processes. */
 @NullMarked
 package io.gokafka.launcher.local;
 

@@ -20,12 +20,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last start failed before the brokers were members: their folders are there, and nothing that matters is in them. */
+/** The last start failed before the brokers became members, so their directories exist but hold nothing that matters. */
 class HalfStartedClusterTest {
     @TempDir
     private Path folder;
 
-    /** Started together, as members are, each would begin a cluster of its own. */
+    /** If they started together, as members do, each would bootstrap its own cluster. */
     @Test
     void oneBrokerBeginsTheClusterBeforeTheOthersAreStarted() throws IOException {
         Path launcher = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\necho \"$@\"\n");

@@ -23,7 +23,7 @@ class LocalClusterTest {
     @TempDir
     private Path folder;
 
-    /** Their ports may all be others than last time. */
+    /** Their ports may all have changed since the last run. */
     @Test
     void membersAreToldWhereTheOthersListenNow() throws IOException {
         Path launcher = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\necho \"$@\"\n");
@@ -34,7 +34,7 @@ class LocalClusterTest {
                 new LocalCluster(launcher, List.of(member("node1", 1), member("node2", 11)), List.of("--debug"), err);
 
         assertThrows(LaunchException.class, cluster::start); // the launcher starts nothing
-        cluster.awaitEnd(); // before it is stopped, each has said what it was told
+        cluster.awaitEnd(); // each prints its arguments before it is stopped
         cluster.stop();
 
         List<String> lines = output.toString(StandardCharsets.UTF_8).lines().toList();
@@ -47,7 +47,7 @@ class LocalClusterTest {
     @Test
     @Timeout(30)
     void slowBrokerIsWaitedForWhileItLives() throws IOException {
-        // The broker ends when the cluster's clock has passed five minutes.
+        // The broker exits once the cluster's clock has passed five minutes.
         Path end = folder.resolve("end");
         Path launcher = Files.writeString(
                 folder.resolve("launcher"),

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class MemoryGuardTest {
-    /** Where the error goes in a process that has 8 MiB. */
+    /** Where the error is thrown, in a process that has 8 MiB. */
     enum Landing {
         NOWHERE {
             @Override
@@ -59,7 +59,7 @@ class MemoryGuardTest {
         }
     }
 
-    /** The process of a test, which only ends by the guard. */
+    /** The test's child process, which only the guard can end. */
     static final class Main {
         public static void main(String[] args) throws InterruptedException {
             BrokerLog.configure(System.err, false);

@@ -27,11 +27,14 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Plans the users and ACLs of a file. At no step does a user have a right that the user lacks both before and after the run. */
+/** Plans a file's users and ACLs. No step gives a user a permission that they lack both before and after the run. */
 record AccessPlanner(PlanContext context) {
     private static final int ACLS_AT_ONCE = 1000;
 
-    /** Passwords come last: a new user's denials must stand before the first login, and a new password ends the caller's own session. */
+    /**
+     * Passwords come last: a new user's deny rules must be in place before the first login, and a new password ends the caller's own
+     * session.
+     */
     List<Step> plan(List<Manifest.User> users) {
         DescribeRevocations.Result revoked = users.isEmpty()
                 ? new DescribeRevocations.Result(List.of(), List.of())
@@ -52,7 +55,7 @@ record AccessPlanner(PlanContext context) {
                     .forEach(user -> password(user, existing.contains(user.name()), revoked.users())
                             .ifPresent(steps::add));
         }
-        // These requests have no trial run. An empty change shows whether the caller has their right.
+        // These requests have no validate-only mode, so an empty change tests the caller's permission.
         return context.validated(new AlterAcls(List.of(), List.of()), steps);
     }
 
@@ -117,7 +120,7 @@ record AccessPlanner(PlanContext context) {
                         .removeRules(acls.stream().map(AclFilter::of).toList()));
     }
 
-    /** A client does not know the user name of its certificate or token, so each administrator counts as the caller. */
+    /** A client does not know the user name of its certificate or token, so every administrator is treated as the caller. */
     private boolean mayBePruned(Acl grant) {
         if (governsAcls(grant)) {
             context.remarks()

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes a cluster match a file. A run is not atomic, and a second run finishes an interrupted run. */
+/** Makes a cluster match a file. A run is not atomic, but rerunning it completes an interrupted one. */
 @Declaration(
         arguments = "FILE",
         summary = "create or update topics, queues, users, ACLs and quotas from a YAML file",
@@ -57,7 +57,7 @@ public final class ApplyCommand extends ClientCommand {
     @ParametersDelegate
     private final Confirmation confirmation = new Confirmation(connection, output);
 
-    /** As the command without flags, for {@code cluster --apply}. */
+    /** Runs the command with default flags, for {@code cluster --apply}. */
     public static void applyAt(HostPort broker, Optional<Path> login, Manifest manifest, Invocation invocation)
             throws InterruptedException {
         ApplyCommand command = new ApplyCommand();
@@ -139,7 +139,7 @@ public final class ApplyCommand extends ClientCommand {
         return options.driftCode();
     }
 
-    /** A step is printed when it is done, so the output of a killed run is true too. */
+    /** Each step is printed once it is done, so the output is accurate even if the run is killed. */
     private static void carryOut(List<Step> steps, Consumer<Step> onDone) {
         for (int done = 0; done < steps.size(); done++) {
             Step step = steps.get(done);

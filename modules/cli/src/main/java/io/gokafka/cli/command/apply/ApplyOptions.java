@@ -3,7 +3,7 @@ package io.gokafka.cli.command.apply;
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.error.ExitCode;
 
-/** The flags that say what {@code apply} may change. */
+/** The flags that control what {@code apply} may change. */
 final class ApplyOptions {
     @Parameter(names = "--dry-run", order = 1, description = "Show the differences without applying them")
     private boolean dryRun;

@@ -7,7 +7,7 @@ import io.gokafka.common.text.TerminalText;
 import java.util.Collection;
 import java.util.List;
 
-/** Prints a plan and its outcome, as text or JSON. For one thread. */
+/** Prints a plan and its outcome as text or JSON. Not thread-safe. */
 record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<String> objections, Remarks remarks) {
     void print(Step step) {
         if (!output.isJson()) {
@@ -33,7 +33,7 @@ record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<Stri
             writing.run();
             out.flush();
         } catch (BrokenPipeException _) {
-            // A reader such as "head" must not turn half a run, a refusal or drift into success.
+            // A reader such as "head" must not turn a partial run, a rejection or drift into success.
         }
     }
 

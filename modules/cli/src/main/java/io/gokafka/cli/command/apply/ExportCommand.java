@@ -87,7 +87,7 @@ public final class ExportCommand implements Command {
         return true;
     }
 
-    /** A script must not take a part of the cluster for the whole cluster. */
+    /** A script must not mistake a partial export for the whole cluster. */
     private void requireAllParts() {
         if (!deniedParts.isEmpty()) {
             List<String> allowed =
@@ -117,7 +117,10 @@ public final class ExportCommand implements Command {
         }
     }
 
-    /** A topic that waits for further brokers has the default factor, which a cluster of this size would refuse if the file named it. */
+    /**
+     * A topic that is waiting for more brokers has the default replication factor, which a cluster of this size would reject if the file
+     * specified it.
+     */
     private static List<Manifest.Topic> topics(LiveState live, PrintStream err) {
         int brokers = live.client().brokers().list().size();
         return ClusterAccess.each(
@@ -131,7 +134,7 @@ public final class ExportCommand implements Command {
                         Map.of()));
     }
 
-    /** The user who applies the file becomes the owner of a schedule topic, and the brokers record its standbys. */
+    /** Omits a schedule topic's owner, which is whoever applies the file, and its standbys, which the brokers record. */
     private static Map<String, String> userSettings(Map<String, String> settings) {
         Map<String, String> rest = new TreeMap<>(settings);
         rest.remove(ScheduledRecords.OWNER);
@@ -159,7 +162,7 @@ public final class ExportCommand implements Command {
         return queues;
     }
 
-    /** A file cannot say that a queue lacks a setting which each new queue gets. */
+    /** A file cannot express that a queue lacks a setting that every new queue gets. */
     private static void warnOfDefaults(LiveState live, String queue, Map<String, String> own, PrintStream err) {
         new QueueSetup(live.client(), queue).settingsIfNew(own).forEach((name, value) -> {
             if (!own.containsKey(name)) {

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the limits of a file, and checks all topics of the file together under those limits. The steps run before the steps of the topics. */
+/** Plans a file's limits, and checks that all of its topics together fit them. These steps run before the topics' steps. */
 record LimitPlanner(PlanContext context) {
-    /** The steps that run before those of the topics, and those that run after them. */
+    /** The steps that run before the topics' steps, and those that run after. */
     record Steps(List<Step> first, List<Step> last) {}
 
     Steps plan(Manifest manifest) {
@@ -104,8 +104,8 @@ record LimitPlanner(PlanContext context) {
     }
 
     /**
-     * Throws if a topic does not fit the limits. Returns an objection instead if only limits that the file adds are in the way: an export has
-     * topics that are older than their limits, and those come back if the limits are set last.
+     * Throws if a topic exceeds the limits. If it exceeds only limits that the file adds, returns a reason to require {@code --force}
+     * instead: an export can have topics that predate their limits, and setting the limits last restores them.
      */
     private Optional<String> checkTopics(Manifest manifest, List<AlterPrefixLimits> changes) {
         Map<String, Planned> planned = plannedTopics(manifest);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** What a cluster has, in the terms of a file. The topics are read once, by one request. Safe for use by several threads. */
+/** A cluster's current state, in the terms of a file. Topics are read once, in a single request. Thread-safe. */
 record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics) {
 
     static LiveState of(GokafkaClient client) {
@@ -36,7 +36,7 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
         return new LiveState(client, topics);
     }
 
-    /** A topic's own settings, as the brokers describe values. {@code doubts} is told when some of the values may be inherited. */
+    /** A topic's own settings, formatted as the brokers describe them. {@code doubts} is called if some of them may be inherited. */
     Map<String, String> settingsOf(Metadata.Topic topic, Consumer<String> doubts) {
         return OwnSettings.of(
                 new ClientAccess(client),
@@ -48,7 +48,7 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
                         + "; describe-configs permission on the topic is required to tell overrides from defaults"));
     }
 
-    /** Validates the creation of a topic that the list lacks. The list also lacks the topics that the user may not see, so such a topic throws. */
+    /** Validates the creation of a topic that is not in the list. Throws if it is missing only because the user may not see it. */
     Optional<Metadata.Topic> validate(ClusterAccess cluster, CreateTopic trial) {
         Optional<Metadata.Topic> created = cluster.validate(trial).map(CreateTopic.Result::topic);
         if (created.isEmpty()) {
@@ -84,7 +84,7 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
         }
     }
 
-    /** By the short form of the principal. */
+    /** The ACLs, keyed by the principal's short form. */
     Map<String, List<Acl>> acls() {
         return client.access().rules(AclFilter.ALL).stream()
                 .sorted(Comparator.comparing(Acl::type)

@@ -16,20 +16,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The cluster, the flags and the rules that the planners of all sections share. Safe for use by several threads. */
+/** The cluster, flags and rules that all planners share. Thread-safe. */
 record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
     GokafkaClient client() {
         return live.client();
     }
 
-    /** Plans a step with {@link ClusterAccess#validate}. In a dry run, a missing right to change only marks the step. */
+    /** Plans a step with {@link ClusterAccess#validate}. In a dry run, a missing permission only marks the step as unchecked. */
     Step validated(Function<ClusterAccess, Step> planning) {
         AtomicBoolean isDenied = new AtomicBoolean();
         Step step = planning.apply(access(() -> isDenied.set(true)));
         return isDenied.get() ? step.unchecked() : step;
     }
 
-    /** The same for steps that one request validates. */
+    /** Plans several steps that one request validates. */
     List<Step> validated(Request<?> trial, List<Step> steps) {
         return steps.isEmpty()
                         || Step.checked(
@@ -52,7 +52,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
                 .ignoringLimits();
     }
 
-    /** Whether to remove something that the file does not list, and that only {@code --prune-all} removes. {@code --prune} names what stays. */
+    /** Whether to remove something that is not in the file. Only {@code --prune-all} does; {@code --prune} reports that it is kept. */
     boolean removes(Place place, String what) {
         if (options.prunes() && !options.prunesAll()) {
             remarks.remains(place + ": --prune keeps " + what + "; use --prune-all to remove it");
@@ -60,14 +60,12 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
         return options.prunesAll();
     }
 
-    /** Names something that the file does not list, and that only another command removes. */
+    /** Reports something that is not in the file, and that only another command can remove. */
     void keeps(Place place, String what, String command) {
         remarks.remains(place + ": --prune keeps " + what + "; change it with 'gokafka " + command + "'");
     }
 
-    /**
-     * Reads a section that the file lacks, so that {@code --prune} can name what stays there. A section that the cluster lacks is empty.
-     */
+    /** Reads a section that the file omits, so that {@code --prune} can report what it keeps. Empty if the cluster has no such section. */
     <K, V> Map<K, V> unlisted(String section, Supplier<Map<K, V>> reader) {
         try {
             return options.prunes() ? reader.get() : Map.of();
@@ -83,7 +81,10 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
         }
     }
 
-    /** Under {@code --prune}, names the owners that the file lacks. Another file may have those owners, so no flag removes anything of theirs. */
+    /**
+     * With {@code --prune}, reports the owners that are not in the file. Another file may manage them, so no flag removes anything of
+     * theirs.
+     */
     void keepsOthers(String section, Collection<String> owners) {
         if (options.prunes() && !owners.isEmpty()) {
             remarks.remains("--prune keeps the " + section + " of " + Remarks.some(owners)
@@ -92,7 +93,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
         }
     }
 
-    /** A difference that no run can remove. */
+    /** A difference that {@code apply} cannot resolve. */
     CliException conflict(String message) {
         return options.driftCode() == ExitCode.DRIFT ? CliException.drift(message) : CliException.failed(message);
     }

@@ -16,11 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Plans a whole file, and changes nothing. Throws {@link CliException} for the first part that the cluster would refuse. */
+/** Plans a whole file without changing anything. Throws {@link CliException} at the first part that the cluster would reject. */
 record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
-    /** The steps in their order. Waits up to {@code timeout} for the brokers that new topics need. */
+    /** Returns the steps in order. Waits up to {@code timeout} for the brokers that new topics need. */
     List<Step> plan(Manifest manifest, Duration timeout) throws InterruptedException {
         Metadata.Result cluster = client.brokers().cluster();
         manifest.target().ifPresent(target -> target.check(cluster.clusterName(), cluster.clusterId()));
@@ -56,7 +56,7 @@ record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions 
         return steps;
     }
 
-    /** After the wait, the brokers refuse the topic themselves. */
+    /** If the wait times out, the brokers reject the topic themselves. */
     private void awaitBrokers(int wanted, Duration timeout) throws InterruptedException {
         Deadline deadline = Deadline.in(timeout);
         for (int look = 0; wanted > 1 && client.brokers().list().size() < wanted && !deadline.passed(); look++) {
@@ -67,7 +67,7 @@ record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions 
         }
     }
 
-    /** A user who may not see the backups is left to the brokers' own checks. */
+    /** If the user may not see the backups, this is left to the brokers' own checks. */
     private boolean isRestoring() {
         try {
             return client.backups()

@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Plans the queues of a file. The steps are those of {@code queues create}, and run after the steps of the topics. */
+/** Plans a file's queues. The steps are the same as in {@code queues create}, and run after the topics' steps. */
 record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
-    /** A queue of the file beside the group's own settings. */
+    /** A queue from the file, compared with the group's current settings. */
     private record Comparison(
             Manifest.Queue queue, Map<String, String> own, QueueSetup.Checked setup, QueuePruning pruning) {
         List<String> topics() {
             return queue.topics().isEmpty() ? List.of(setup.topic()) : queue.topics();
         }
 
-        /** The list of topics is written last, so an interrupted run leaves a difference here. */
+        /** The topic list is written last, so an interrupted run shows up as a difference here. */
         List<String> added() {
             return topics().stream()
                     .filter(topic -> !QueueKeys.topicsIn(own).contains(topic))
@@ -40,7 +40,7 @@ record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
                     || !own.entrySet().containsAll(queue.settings().entrySet());
         }
 
-        /** The last change of each setting. */
+        /** The last change to each setting. */
         List<Change> changes() {
             Map<String, Change> byName = new TreeMap<>();
             Stream.concat(setup.allChanges().stream(), pruning.changes().stream())

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What {@code --prune-all} takes from a queue.
+ * What {@code --prune-all} removes from a queue.
  *
- * @param topics the topics that leave the queue; their records and offsets stay
- * @param changes give the group the settings of a new queue from the same file
+ * @param topics the topics that leave the queue; their records and offsets are kept
+ * @param changes reset the group to the settings that a new queue would get from the same file
  */
 record QueuePruning(List<String> topics, List<Change> changes) {
-    /** A reset of these settings would split the dead letters over two topics, or deliver records that the queue was to skip. */
+    /** Resetting these would split the dead letters across two topics, or deliver records that the queue was meant to skip. */
     private static final Set<String> NEVER_PRUNED = Set.of(DeadLetter.TOPIC_SETTING, "share.auto.offset.reset");
 
-    /** {@code own} has the group's own settings as the set-up leaves them. */
+    /** {@code own} holds the group's own settings after the setup. */
     static QueuePruning of(PlanContext context, Manifest.Queue queue, Map<String, String> own) {
         if (!context.options().prunes()) {
             return new QueuePruning(List.of(), List.of());

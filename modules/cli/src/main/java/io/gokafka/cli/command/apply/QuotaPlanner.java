@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the quotas of a file. */
+/** Plans a file's quotas. */
 record QuotaPlanner(PlanContext context) {
     List<Step> plan(List<Manifest.Quota> quotas, List<Manifest.User> users) {
         Map<QuotaEntity, Map<QuotaType, Double>> all = quotas.isEmpty()
@@ -31,7 +31,7 @@ record QuotaPlanner(PlanContext context) {
             }
             wanted.put(quota.entity(), quota);
         }
-        // A user without the key "quotas" has no limits in the file.
+        // A user without the key "quotas" is unlimited in the file.
         for (Manifest.User user : users) {
             QuotaEntity entity = new QuotaEntity(
                     Optional.of(user.name().equals(Acl.ANY) ? QuotaEntity.DEFAULT : user.name()), Optional.empty());

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** What a run says beside its steps. Each remark is also a warning. Safe for use by several threads. */
+/** The notes that a run reports besides its steps. Each is also printed as a warning. Thread-safe. */
 final class Remarks {
     private static final int MAX_NAMES = 10;
 
@@ -19,12 +19,12 @@ final class Remarks {
         this.warnings = warnings;
     }
 
-    /** Advice that is no difference between the file and the cluster. */
+    /** Advice that is not a difference between the file and the cluster. */
     void warn(String text) {
         warnings.accept(text);
     }
 
-    /** A difference that the run leaves. */
+    /** A difference that remains after the run. */
     void remains(String text) {
         if (remaining.add(text)) {
             warn(text);
@@ -50,7 +50,7 @@ final class Remarks {
         return remaining.isEmpty() && unchecked.isEmpty();
     }
 
-    /** The first few names, and the number of the others. */
+    /** The first few names, and a count of the rest. */
     static String some(Collection<String> names) {
         return names.stream().sorted().limit(MAX_NAMES).collect(Collectors.joining(", "))
                 + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");

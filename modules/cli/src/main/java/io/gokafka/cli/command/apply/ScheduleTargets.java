@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Checks the targets of a file's schedule topics, and that no queue begins to read a schedule topic. The brokers check
- * each topic alone, and do not know the file's other new topics.
+ * Checks the targets of a file's schedule topics, and that no queue starts reading a schedule topic. The brokers validate each topic
+ * separately, so they do not know about the file's other new topics.
  */
 record ScheduleTargets(Manifest manifest, LiveState live, Consumer<String> warnings) {
     void check() {
@@ -38,7 +38,7 @@ record ScheduleTargets(Manifest manifest, LiveState live, Consumer<String> warni
         }
     }
 
-    /** A queue's name stands for its topic only while the queue has no topic. */
+    /** A queue's name implies its topic only while the queue has none. */
     private boolean isAdded(Manifest.Queue queue, String topic) {
         List<String> present = QueueKeys.topicsIn(live.settingsOfGroup(queue.name()));
         return queue.topics().isEmpty() ? present.isEmpty() : !present.contains(topic);

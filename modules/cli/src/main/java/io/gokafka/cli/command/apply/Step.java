@@ -21,7 +21,7 @@ record Step(Place place, List<String> lines, List<String> objections, List<Delet
         this(place, lines, List.of(), List.of(), action);
     }
 
-    /** The same step, marked as a change that the brokers have not checked. */
+    /** Marks the step as one that the brokers have not validated. */
     Step unchecked() {
         return new Step(
                 place,
@@ -37,7 +37,7 @@ record Step(Place place, List<String> lines, List<String> objections, List<Delet
         return lines.getFirst().endsWith(UNCHECKED);
     }
 
-    /** Asks the cluster about a line of the file, before the first change. A failure names that line. */
+    /** Validates a line of the file against the cluster, before any change. A failure names the line. */
     static <T> T checked(Place place, Supplier<T> question) {
         try {
             return question.get();

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Plans the topics of a file. No step deletes a topic. */
+/** Plans a file's topics. No step deletes a topic. */
 record TopicPlanner(PlanContext context) {
     private static final String FIRST_USE =
             "If a producer auto-created the topic, set auto-create-topics=false on the brokers";
@@ -144,7 +144,7 @@ record TopicPlanner(PlanContext context) {
 
     private List<Change> changes(Manifest.Topic topic, Map<String, String> own) {
         Map<String, String> wanted = topic.settings();
-        // With a new target, the broker drops an owner that the same request does not name.
+        // When the target changes, the broker drops the owner unless the same request sets it.
         boolean hasNewTarget = wanted.containsKey(ScheduledRecords.TARGET)
                 && !ScheduledRecords.targetOf(wanted).equals(ScheduledRecords.targetOf(own));
         return Stream.concat(

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Tells a plugin's topic settings from misspelled names, which only the brokers can do. A misspelled name is a mistake in its line of the file. */
+/**
+ * Distinguishes a plugin's topic settings from misspelled names, which only the brokers can do. A misspelling is reported with its line.
+ */
 record UnknownSettings(LiveState live, Manifest.Topic topic) {
-    /** Runs the planning of the topic. Throws {@link CliException} for a setting that the brokers do not know either. */
+    /** Plans the topic. Throws {@link CliException} for a setting that the brokers do not know either. */
     Optional<Step> check(Supplier<Optional<Step>> planning) {
         Optional<Step> step;
         try {
@@ -45,7 +47,7 @@ record UnknownSettings(LiveState live, Manifest.Topic topic) {
         });
     }
 
-    /** The description of any topic names all settings. Empty when there is no topic, or the user may not see its settings. */
+    /** Any topic's description lists all settings. Empty if there is no topic, or the user may not see its settings. */
     private Optional<List<String>> describedNames() {
         if (live.topics().isEmpty()) {
             return Optional.empty();

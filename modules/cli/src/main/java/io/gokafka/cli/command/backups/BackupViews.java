@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class BackupViews {
     private BackupViews() {}
 
-    /** The line of {@code gokafka status}, with its line break; empty without a store. */
+    /** The line for {@code gokafka status}, with its line break; empty if no store is configured. */
     public static String statusLine(Optional<BackupStatus> backups) {
         return backups.filter(status -> !status.store().isEmpty())
                 .map(status -> "Backups:    " + last(status) + "; " + schedule(status) + "\n")

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Follows a backup or a restore, which the brokers make in the background. */
+/** Waits for a backup or restore that the brokers run in the background. */
 record BackupWait(Invocation invocation, GokafkaClient client) {
-    /** The brokers wait for the store within this time. */
+    /** Includes the time that the brokers wait for the store. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration LOOK = Duration.ofMillis(200);
 
-    /** Most problems, such as a change of a leader, pass before anybody needs to know. */
+    /** Most problems, such as a leader change, clear up before they are worth reporting. */
     private static final Duration QUIET = Duration.ofSeconds(5);
 
-    /** Returns the first state in which the work has ended. */
+    /** Returns the first state in which the work has finished. */
     DescribeBackups.Result until(
             String what,
             Predicate<DescribeBackups.Result> hasEnded,

@@ -71,7 +71,7 @@ public final class BackupsDescribeCommand extends ClientCommand {
         return group.isQueue() ? "share" : "consumer";
     }
 
-    /** Whole lines; empty without topics. */
+    /** Complete lines, or nothing if there are no topics. */
     static String table(List<DescribeBackupContent.Topic> topics) {
         Table table = Table.of("TOPIC", "PARTITIONS", "REPLICAS", "OFFSETS", "SIZE");
         topics.forEach(topic -> table.row(

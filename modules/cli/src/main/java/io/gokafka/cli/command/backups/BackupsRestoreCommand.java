@@ -205,7 +205,7 @@ public final class BackupsRestoreCommand extends ClientCommand {
         }
     }
 
-    /** The command's one argument. */
+    /** The command's only argument. */
     static String backup(Invocation invocation) {
         String backup = invocation.plain().required("BACKUP (an ID, 'latest' or 'uploaded')");
         invocation.plain().end();

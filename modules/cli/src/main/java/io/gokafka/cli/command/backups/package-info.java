@@ -1,4 +1,4 @@
-/** The commands {@code gokafka backups}. */
+/** The {@code gokafka backups} commands. */
 @NullMarked
 package io.gokafka.cli.command.backups;
 

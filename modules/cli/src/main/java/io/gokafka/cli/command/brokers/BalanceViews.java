@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** The state of balance and repair, and a plan, as text and as JSON. */
+/** The state and plan of rebalancing and repair, as text and JSON. */
 final class BalanceViews {
     private BalanceViews() {}
 

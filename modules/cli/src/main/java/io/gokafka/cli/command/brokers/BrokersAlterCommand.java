@@ -73,7 +73,7 @@ public final class BrokersAlterCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Brokers accept the deletion of any name, and settings without an effect, for the sake of Kafka's tools. */
+    /** For the sake of Kafka's tools, brokers accept settings that have no effect, and the deletion of any name. */
     private static void check(Invocation invocation, Change change, List<DescribeConfig.Entry> known) {
         Optional<DescribeConfig.Entry> setting =
                 known.stream().filter(each -> each.name().equals(change.name())).findFirst();

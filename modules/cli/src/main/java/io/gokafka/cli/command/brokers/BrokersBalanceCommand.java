@@ -111,7 +111,7 @@ public final class BrokersBalanceCommand extends ClientCommand {
         }
     }
 
-    /** Leadership follows the preferred leaders some seconds later, or never if the brokers' settings say so. */
+    /** Leadership moves to the preferred leaders a few seconds later, unless the brokers' settings disable that. */
     private static void awaitLeaders(GokafkaClient client) throws InterruptedException {
         Deadline deadline = Deadline.in(LEADERS_FOLLOW);
         while (!deadline.passed()
@@ -129,7 +129,7 @@ public final class BrokersBalanceCommand extends ClientCommand {
                         && !partition.leader().equals(Optional.of(preferred)));
     }
 
-    /** Ends with an error where only an operator can bring the rest about. */
+    /** Fails if rebalancing cannot finish without an operator. */
     private static DescribeBalance.Result awaitRest(Balance balance, Invocation invocation)
             throws InterruptedException {
         for (long looks = 0; ; looks++) {

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 public final class BrokersDrainCommand extends ClientCommand {
     private static final Duration LOOK = Duration.ofMillis(250);
 
-    /** The command gives up when no leader has moved for so long. */
+    /** The command gives up if no leader moves for this long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Parameter(names = "--cancel", order = 1, description = "Cancel the drain and let leadership return to the broker")
@@ -43,12 +43,12 @@ public final class BrokersDrainCommand extends ClientCommand {
     /**
      * What a broker leads.
      *
-     * @param movable the groups that have another voter, the metadata's group included
-     * @param alone the partitions without another replica
+     * @param movable the groups that have another voter, including the metadata group
+     * @param alone the partitions that have no other replica
      */
     private record Led(long movable, long alone) {
         static Led by(BrokerId id, Metadata.Result cluster, List<ListReassignments.Reassignment> moves) {
-            // The new replica of a move cannot lead before it has caught up.
+            // A reassignment's new replica cannot lead until it has caught up.
             Set<TopicPartition> movedFromOne = moves.stream()
                     .filter(move -> move.replicas().size() - move.adding().size() == 1)
                     .map(move -> new TopicPartition(move.topic(), move.partition()))

@@ -24,7 +24,7 @@ import java.util.Optional;
                 supports. The command warns about ports that other machines can reach without TLS.
                 """)
 public final class BrokersListCommand extends ClientCommand {
-    /** One that hangs must not hold up the list. */
+    /** A hung broker must not hold up the list. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Override
@@ -37,7 +37,7 @@ public final class BrokersListCommand extends ClientCommand {
             output.show(invocation.out(), () -> table(cluster, levels), () -> json(cluster, levels));
             warnOfOpenPorts(invocation, levels.brokers());
             noteHold(invocation, levels);
-            if (!levels.brokers().isEmpty()) { // no broker describes itself to a user who may not describe the cluster
+            if (!levels.brokers().isEmpty()) { // empty if the user may not describe the cluster
                 outages.unanswered(
                         "broker",
                         cluster.brokers().stream()
@@ -50,7 +50,7 @@ public final class BrokersListCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** On standard error, so that scripts which read the table go on working. */
+    /** Uses standard error, so that scripts can still parse the table. */
     private static void warnOfOpenPorts(Invocation invocation, List<DescribeBroker.Result> brokers) {
         List<DescribeBroker.Result> open =
                 brokers.stream().filter(broker -> !broker.openPorts().isEmpty()).toList();

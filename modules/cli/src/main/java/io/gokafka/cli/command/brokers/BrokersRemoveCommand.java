@@ -34,7 +34,7 @@ import java.util.Map;
                 `/health/live` then returns 200, and all other routes return 410.
                 """)
 public final class BrokersRemoveCommand extends ClientCommand {
-    /** Its replicas are copied to other brokers first. */
+    /** The broker's replicas are copied to other brokers first. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Parameter(names = "--cancel", order = 1, description = "Cancel an unfinished removal and keep the broker")
@@ -64,7 +64,7 @@ public final class BrokersRemoveCommand extends ClientCommand {
         output.showLine(invocation.out(), "removed broker " + id, () -> Map.of("removed", id));
     }
 
-    /** Throttled moves can take hours. Without {@code --timeout}, the command gives up only when they stand still. */
+    /** Throttled reassignments can take hours, so without {@code --timeout} the command gives up only if they stall. */
     private void removeWhileMoving(GokafkaClient client, BrokerId id, MoveProgress progress) {
         while (true) {
             try {

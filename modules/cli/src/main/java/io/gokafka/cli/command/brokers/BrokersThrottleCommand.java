@@ -84,7 +84,7 @@ public final class BrokersThrottleCommand extends ClientCommand {
         }
     }
 
-    /** People mean "no limit" by 0 as often as "stop". */
+    /** Rejects 0, which people use for "no limit" as often as for "stop". */
     private static long positive(long bytes) {
         if (bytes < 1) {
             throw new IllegalArgumentException("the rate must be at least 1 byte per second, not " + bytes);
@@ -92,7 +92,7 @@ public final class BrokersThrottleCommand extends ClientCommand {
         return bytes;
     }
 
-    /** The cluster, then the brokers with rates of their own. */
+    /** The cluster, followed by the brokers that have their own rates. */
     private static List<Optional<BrokerId>> rows(DescribeThrottles.Result rates) {
         return Stream.concat(
                         Stream.of(Optional.<BrokerId>empty()),

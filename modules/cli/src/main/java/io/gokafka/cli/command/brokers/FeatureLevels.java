@@ -6,14 +6,14 @@ import io.gokafka.api.request.Feature;
 import java.util.List;
 import java.util.Optional;
 
-/** The feature levels of a cluster and its brokers, as those that answered say. */
+/** The feature levels of a cluster and its brokers, as reported by the brokers that responded. */
 record FeatureLevels(List<DescribeBroker.Result> brokers) {
     /** False if no broker responded, or the user may not describe the cluster. */
     boolean areKnown() {
         return !brokers.isEmpty();
     }
 
-    /** What the cluster uses; one that has not heard of it yet does not count. */
+    /** The cluster's level. Takes the maximum, because a broker may not have seen the latest raise yet. */
     int used() {
         return brokers.stream()
                 .flatMap(b -> b.feature(Feature.LEVEL).stream())
@@ -22,7 +22,7 @@ record FeatureLevels(List<DescribeBroker.Result> brokers) {
                 .orElse(0);
     }
 
-    /** The ids of the brokers that keep the level from rising by itself. */
+    /** The IDs of the brokers that keep the level from rising automatically. */
     List<String> holders() {
         return brokers.stream()
                 .filter(b -> b.feature(Feature.LEVEL_HOLD).isPresent())
@@ -31,7 +31,7 @@ record FeatureLevels(List<DescribeBroker.Result> brokers) {
                 .toList();
     }
 
-    /** The highest level that a broker knows; empty when it did not answer. */
+    /** The highest level that a broker supports; empty if it did not respond. */
     Optional<Integer> known(BrokerId id) {
         return brokers.stream()
                 .filter(b -> b.info().id().equals(id))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What an operator must know before a broker is removed. Pure. */
+/** The warning to show before a broker is removed. Pure. */
 final class RemovalWarning {
     private RemovalWarning() {}
 

@@ -32,7 +32,7 @@ public final class StatusCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) throws InterruptedException {
         invocation.plain().end();
         try (GokafkaClient client = connection.connect(invocation)) {
-            // The client also learns of the other brokers, through which --watch goes on when this broker ends.
+            // This also discovers the other brokers, so that --watch survives the loss of this one.
             name = client.brokers().cluster().clusterName();
             show(invocation.out(), client.brokers().status());
             while (watch) {
@@ -43,7 +43,7 @@ public final class StatusCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** An outage is what one watches for, so it does not end the command. */
+    /** Outages are what people watch for, so they do not end the command. */
     private void showAgain(Invocation invocation, GokafkaClient client) {
         try {
             show(invocation.out(), client.brokers().status());

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A cluster's status as one screen, and as JSON. */
+/** A cluster's status on one screen. */
 final class StatusViews {
     private static final int MAX_MOVES = 5;
 

@@ -1,4 +1,4 @@
-/** The commands {@code gokafka brokers} and {@code gokafka status}, which show and change a running cluster. */
+/** The {@code gokafka brokers} and {@code gokafka status} commands, which inspect and change a running cluster. */
 @NullMarked
 package io.gokafka.cli.command.brokers;
 

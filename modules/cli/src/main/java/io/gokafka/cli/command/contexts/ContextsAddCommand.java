@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Saves the addresses and the login of a cluster under a name. Connects to nothing. */
+/** Saves a cluster's addresses and credentials under a name, without connecting. */
 @Declaration(
         arguments = "NAME",
         summary = "save a cluster's addresses and credentials as a named context",

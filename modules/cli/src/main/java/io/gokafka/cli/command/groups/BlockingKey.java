@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The beginning of the key of a job that other jobs wait for. Queue statistics do not include keys. A key is read by an ordinary fetch, so only a user
- * who may read the topic gets the key.
+ * The start of the key of a job that other jobs are waiting for. Queue statistics do not include keys, so it is read with an ordinary
+ * fetch, which requires permission to read the topic.
  *
  * @param text Base64 if the key is not UTF-8
- * @param size of the whole key, in bytes
+ * @param size the whole key's size in bytes
  */
 public record BlockingKey(String text, boolean isBase64, int size) {
     private static final int MAX_BYTES = 100;
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
-    /** Empty when the user may not read the job, the job is deleted, or the leader does not answer. */
+    /** Empty if the user may not read the job, it has been deleted, or the leader does not respond. */
     static Optional<BlockingKey> read(GokafkaClient client, QueueFigures stats) {
         long offset = stats.keyWaits().orElseThrow().blockingOffset();
         Fetch.Partition wanted = new Fetch.Partition(stats.topic(), stats.partition(), offset, 1);
@@ -51,7 +51,7 @@ public record BlockingKey(String text, boolean isBase64, int size) {
     private static BlockingKey of(byte[] key) {
         byte[] start = Arrays.copyOf(key, Math.min(key.length, MAX_BYTES));
         CharBuffer text = CharBuffer.allocate(start.length);
-        boolean isWhole = start.length == key.length; // a cut may split a character
+        boolean isWhole = start.length == key.length; // truncation may split a character
         return StandardCharsets.UTF_8
                         .newDecoder()
                         .decode(ByteBuffer.wrap(start), text, isWhole)

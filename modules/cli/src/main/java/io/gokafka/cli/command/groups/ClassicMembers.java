@@ -5,16 +5,13 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.cli.text.ConsumerProtocol;
 import java.util.List;
 
-/**
- * Members of classic groups. What they tell each other is opaque to brokers; that of consumers is known, so that people see topics
- * and partitions.
- */
+/** Decodes the subscriptions and assignments of a classic group's members. They are opaque to brokers, but the consumer format is known. */
 final class ClassicMembers {
     private static final String CONSUMERS = "consumer";
 
     private ClassicMembers() {}
 
-    /** A group with the topics and partitions of its members filled in, as far as they can be read. */
+    /** Fills in the members' topics and partitions, where they can be decoded. */
     static DescribeGroup.Result readable(DescribeGroup.Result group) {
         if (!group.protocolType().equals(CONSUMERS)) {
             return group;

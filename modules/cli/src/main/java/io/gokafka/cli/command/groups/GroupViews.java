@@ -13,19 +13,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A group as tables and JSON. */
+/** A group as text. */
 final class GroupViews {
     private GroupViews() {}
 
     /**
-     * How far a group is in a partition.
+     * A group's position in a partition.
      *
      * @param partition the partition
-     * @param committed where it goes on, if it has committed
-     * @param start the first offset of the log, if it could be found out
-     * @param end the offset after the last record, if it could be found out
+     * @param committed the committed offset, if any
+     * @param start the log start offset, if known
+     * @param end the log end offset, if known
      * @param gaps the offsets that restores have skipped
-     * @param member who reads it now
+     * @param member the assigned member
      */
     record Row(
             TopicPartition partition,
@@ -34,7 +34,7 @@ final class GroupViews {
             OptionalLong end,
             List<OffsetGap> gaps,
             Optional<DescribeGroup.Member> member) {
-        /** How many records are left to read. */
+        /** The number of records left to read. */
         OptionalLong lag() {
             return start.isPresent() && end.isPresent()
                     ? OptionalLong.of(ConsumerLag.of(committed.orElse(-1), start.getAsLong(), end.getAsLong(), gaps))
@@ -58,7 +58,7 @@ final class GroupViews {
                 + "\nMembers:   " + group.members().size() + "\n\n";
     }
 
-    /** The members, also those that read nothing. */
+    /** The members, including those without an assignment. */
     static Table members(DescribeGroup.Result group) {
         Table table = Table.of("MEMBER", "INSTANCE", "CLIENT", "EPOCH", "PARTITIONS");
         group.members()

@@ -35,7 +35,10 @@ public final class GroupsAlterCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** As in Kafka, the brokers accept such a name, and the fault shows only when a record dies. The brokers' prefix may be another. */
+    /**
+     * Like Kafka, the brokers accept such a name, and it fails only when a record is dead-lettered. This is only a warning because they may
+     * use another prefix.
+     */
     private static void warnOfPrefix(Invocation invocation, Change change) {
         String topic = change.value().orElse("").strip();
         if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(USUAL_PREFIX)) {

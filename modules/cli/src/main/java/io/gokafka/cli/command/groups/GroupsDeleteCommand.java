@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
         summary = "delete an empty group and its offsets",
         examples = {"gokafka groups delete billing", "gokafka groups delete --prefix console-consumer- --dry-run"})
 public final class GroupsDeleteCommand extends ClientCommand {
-    /** Deletions that run at the same time share their syncs. */
+    /** Concurrent deletions share their fsyncs. */
     private static final int CONCURRENT_DELETIONS = 32;
 
     @Parameter(
@@ -77,7 +77,7 @@ public final class GroupsDeleteCommand extends ClientCommand {
         }
     }
 
-    /** Returns the name when the group is gone, and nothing when a member has joined since the listing. */
+    /** Returns the name if the group was deleted, or nothing if a member has joined since the listing. */
     private static Optional<String> deleteIfUnused(GokafkaClient client, String name) {
         try {
             client.groups().delete(name);

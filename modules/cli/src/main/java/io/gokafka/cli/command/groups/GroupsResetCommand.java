@@ -216,7 +216,7 @@ public final class GroupsResetCommand extends ClientCommand {
                                 + group + "'; run 'gokafka backups describe' to list a backup's groups"));
     }
 
-    /** A slip in the name would make a group that nobody reads with, and leave the one that was meant as it is. */
+    /** A typo would create a group that nobody uses, and leave the intended one unchanged. */
     private DescribeGroup.Result group(GokafkaClient client, String name) {
         DescribeGroup.Result group;
         try {

@@ -9,9 +9,9 @@ import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What a queue that is ordered by key adds to {@link QueueViews}. An unordered queue adds nothing. */
+/** The additions to {@link QueueViews} for a queue that is ordered by key. */
 final class KeyWaitViews {
-    /** Each line's key costs a fetch. */
+    /** Each line costs a fetch for its key. */
     private static final int MAX_LINES = 10;
 
     private KeyWaitViews() {}

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Reads how far groups are. Each partition is asked once for all groups. Safe for use by several threads; blocks. */
+/** Reads groups' lag, querying each partition only once for all groups. Blocking and thread-safe. */
 final class LagReader {
     private record Bounds(OptionalLong start, OptionalLong end, List<OffsetGap> gaps) {
         static final Bounds UNKNOWN = new Bounds(OptionalLong.empty(), OptionalLong.empty(), List.of());
@@ -41,7 +41,7 @@ final class LagReader {
         client.topics().list().forEach(topic -> topics.put(topic.name(), topic));
     }
 
-    /** A row for each partition that a consumer group reads, or has committed in. */
+    /** A row for each partition that a consumer group reads or has committed offsets for. */
     List<GroupViews.Row> rows(DescribeGroup.Result group) {
         Map<TopicPartition, DescribeGroup.Member> readers = new HashMap<>();
         group.members().forEach(member -> member.assigned().forEach(where -> readers.put(where, member)));
@@ -67,7 +67,7 @@ final class LagReader {
         });
     }
 
-    /** The lag of a group of any type. Empty unless the group has partitions, and all of them have answered. */
+    /** The lag of a group of any type. Empty unless it has partitions and all of them responded. */
     OptionalLong total(ListGroups.Group group) {
         try {
             List<OptionalLong> lags = group.type() == GroupType.SHARE
@@ -84,19 +84,19 @@ final class LagReader {
         } catch (RequestException e) {
             if (e.code().isRetriable()) {
                 incomplete.add(group.name());
-            } // a group that is deleted or denied has its answer
+            } // a deleted or denied group is not a missing response
         } catch (OperationTimeoutException _) {
             incomplete.add(group.name());
         }
         return OptionalLong.empty();
     }
 
-    /** The groups whose {@link #total} was empty for lack of an answer. */
+    /** The groups whose {@link #total} was empty because a response was missing. */
     Stream<String> incomplete() {
         return incomplete.stream();
     }
 
-    /** A partition without a leader is not asked, because the request would wait for its whole timeout. */
+    /** Skips a partition without a leader, because the request would wait for its whole timeout. */
     private Bounds boundsOf(TopicPartition where) {
         Metadata.Topic topic = topics.get(where.topic());
         if (topic == null

@@ -12,14 +12,17 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A file with the lines {@code TOPIC,PARTITION,OFFSET}, as Kafka's tool exports them. Blanks, as in rpk's file, and semicolons separate too. */
+/**
+ * A file of {@code TOPIC,PARTITION,OFFSET} lines, as Kafka's tool exports them. Semicolons and whitespace, which rpk uses, also separate
+ * fields.
+ */
 final class OffsetsFile {
     private static final Pattern LINE = Pattern.compile("([\\w.-]++)[,;\\s]++(\\d{1,9})[,;\\s]++(\\d{1,18})");
     private static final Pattern SKIPPED = Pattern.compile("(?i)|#.*|topic\\W+partition\\W+offset");
 
     private OffsetsFile() {}
 
-    /** Throws {@link CliException} with the line of a mistake. */
+    /** Throws {@link CliException} with the number of an invalid line. */
     static Map<TopicPartition, Long> read(Path file) throws IOException {
         Map<TopicPartition, Long> offsets = new TreeMap<>();
         List<String> lines = TextFiles.readLines(file);

@@ -28,9 +28,9 @@ public final class QueueViews {
     /**
      * One share group.
      *
-     * @param deadLetterTopic empty when the group has none, or when its settings may not be read
-     * @param now milliseconds since 1970
-     * @param blockingKeys the keys that were read, by their partitions
+     * @param deadLetterTopic empty if the group has none, or the user may not read its settings
+     * @param now epoch milliseconds
+     * @param blockingKeys the keys that could be read, by partition
      */
     public record Queue(
             DescribeGroup.Result group,
@@ -98,7 +98,7 @@ public final class QueueViews {
                 + (pending > 0 ? " (" + Amounts.plural(pending, "record") + " pending)" : "") + "\n\n";
     }
 
-    /** A line for each of the first queues whose jobs are gone without a dead letter. */
+    /** A line for each of the first few queues that lost jobs without dead-lettering them. */
     private static String losses(List<QueueSummary> queues) {
         List<String> lines = queues.stream()
                 .filter(queue -> queue.dropped().orElse(0) + queue.expired().orElse(0) > 0)
@@ -116,7 +116,7 @@ public final class QueueViews {
         return queues > 0 ? "and " + queues + " more; see 'gokafka queues list'\n" : "";
     }
 
-    /** The queues with the most waiting records, for {@code status}; nothing when there is no queue. */
+    /** The queues with the most waiting records, for {@code status}; empty if there are no queues. */
     public static String statusTable(List<QueueSummary> queues) {
         Table table = table("QUEUE");
         queues.stream()

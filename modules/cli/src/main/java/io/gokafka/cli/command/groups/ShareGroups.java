@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What several commands ask about a share group. */
+/** Share group lookups that several commands use. */
 public final class ShareGroups {
     private ShareGroups() {}
 
-    /** The type of a group; empty when there is no such group. */
+    /** A group's type; empty if it does not exist. */
     public static Optional<GroupType> typeOf(GokafkaClient client, String group) {
         try {
             return Optional.of(client.groups().describe(group).type());
@@ -47,7 +47,7 @@ public final class ShareGroups {
                 Map.of());
     }
 
-    /** The same with the keys that block the longest lines, as far as the user may read them. */
+    /** Also fetches the keys with the largest backlogs, if the user may read them. */
     public static QueueViews.Queue describeWithKeys(GokafkaClient client, DescribeGroup.Result group) {
         QueueViews.Queue queue = describe(client, group);
         Map<QueueFigures, BlockingKey> keys = new HashMap<>();
@@ -61,7 +61,7 @@ public final class ShareGroups {
                 .collect(Collectors.toMap(ShareGroups::partition, each -> CommittedOffset.of(each.startOffset())));
     }
 
-    /** Sets where the group begins in the partitions that it has not used. Creates the group if there is none. */
+    /** Sets the group's start offset in the partitions that it has not used yet, creating the group if necessary. */
     public static void beginUnused(GokafkaClient client, String group, Metadata.Topic topic, ListOffsets.Query start) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         Set<TopicPartition> used = startOffsets(client, group).keySet();
@@ -74,13 +74,13 @@ public final class ShareGroups {
                 client.queues().reset(group, offsets);
             }
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) { // then the workers have decided where the group begins
+            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) { // the workers have already set the start offsets
                 throw e;
             }
         }
     }
 
-    /** A setting that was made for this group. Empty also when the user may not read the group's settings. */
+    /** A setting of the group itself. Empty if it is not set, or the user may not read the group's settings. */
     public static Optional<String> ownSetting(GokafkaClient client, String group, String name) {
         try {
             return client.groups().settings(group).stream()

@@ -1,4 +1,4 @@
-/** The commands {@code gokafka groups}: consumer groups and share groups, with their members, offsets and dead letters. */
+/** The {@code gokafka groups} commands, for consumer groups and share groups with their members, offsets and dead letters. */
 @NullMarked
 package io.gokafka.cli.command.groups;
 

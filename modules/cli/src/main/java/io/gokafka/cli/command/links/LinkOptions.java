@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that say where a link reads, and what it copies. */
+/** The flags for a link's source and for what it copies. */
 final class LinkOptions {
-    /** A broker reads the source before it answers. A silent source takes up to twice its {@code request.timeout.ms}. */
+    /** The broker queries the source before responding, and an unresponsive source takes up to twice its {@code request.timeout.ms}. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Parameter(
@@ -146,7 +146,7 @@ final class LinkOptions {
                 || overwrite;
     }
 
-    /** What the flags say, and otherwise what {@code base} says. */
+    /** Overrides {@code base} with the flags. */
     LinkScope scope(LinkScope base) {
         if (schemas && noSchemas) {
             throw CliException.usage("--schemas and --no-schemas are mutually exclusive");
@@ -169,7 +169,7 @@ final class LinkOptions {
                 .toList();
     }
 
-    /** The names that some patterns match, separated by commas. */
+    /** Matches names against comma-separated patterns. */
     static Predicate<String> matching(String patterns) {
         return Pattern.compile(list(patterns).stream()
                         .map(pattern -> Pattern.quote(pattern).replace("*", "\\E.*\\Q"))
@@ -177,7 +177,7 @@ final class LinkOptions {
                 .asMatchPredicate();
     }
 
-    /** In bytes a second; 0 for no limit. People mean "stop" by 0 as often as "no limit", so 0 is refused. */
+    /** Returns bytes per second, or 0 for no limit. Rejects a typed 0, which people use for "stop" as often as for "no limit". */
     static long rate(String text) {
         if (text.equals("unlimited")) {
             return 0;

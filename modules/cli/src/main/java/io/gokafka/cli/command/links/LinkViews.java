@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Links and their plans, as text and as JSON. */
+/** Links and their plans as text. */
 public final class LinkViews {
     private LinkViews() {}
 
@@ -112,13 +112,13 @@ public final class LinkViews {
         return link.source().stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 
-    /** Ends a command that has changed a link. */
+    /** Prints the result of a command that changed a link. */
     static ExitCode changed(OutputOptions output, Invocation invocation, String verb, String name) {
         output.showLine(invocation.out(), verb + " link " + name, () -> Map.of(verb, name));
         return ExitCode.OK;
     }
 
-    /** Tells on the error stream what a link leaves out, so that the output keeps its form. */
+    /** Reports what a link does not copy. Uses standard error, so that the output stays parsable. */
     static void tellNotCopied(Invocation invocation, List<String> notes) {
         if (!notes.isEmpty()) {
             invocation.terminal().err().println("Not copied:");

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Waits for a link until a deadline, and says every few seconds what the command waits for. */
+/** Polls a link until a deadline, and reports every few seconds what it is waiting for. */
 record LinkWait(Invocation invocation, Duration deadline) {
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration REPORT = Duration.ofSeconds(3);
 
     /**
-     * Returns the last look, also when the deadline has passed.
+     * Returns the last state, even if the deadline has passed.
      *
-     * @param waitsFor what a look still waits for, a line for each thing; empty to end the wait
+     * @param waitsFor one line for each thing that is still pending; none ends the wait
      */
     <T> T until(Supplier<T> look, Function<T, List<String>> waitsFor) throws InterruptedException {
         Deadline end = Deadline.in(deadline);

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Promotes copies, and waits until they are writable. The cluster completes a promotion also when this command ends first. */
+/** Promotes mirror topics and waits until they are writable. The cluster completes the promotion even if this command exits first. */
 @Declaration(
         arguments = "NAME",
         summary = "make mirror topics writable once they have caught up",
@@ -76,9 +76,10 @@ public final class LinksPromoteCommand implements Command {
                 : force ? PromoteTopics.Mode.FORCE : PromoteTopics.Mode.WHEN_CAUGHT_UP;
         LinkWait wait = new LinkWait(invocation, LinkOptions.deadline(deadline));
         try (GokafkaClient client = connection.connect(invocation)) {
-            var _ = client.brokers().list(); // so it goes on through the others when this broker ends
+            var _ = client.brokers().list(); // discovers the other brokers, in case this one fails
             Set<String> named = Set.copyOf(client.links().promote(name, LinkOptions.list(topics), mode));
-            // A matching topic that is not copied, or that the link finds only now, must not be left behind unseen.
+            // A matching topic that is not mirrored, or that the link has only just found, must not be left behind
+            // unnoticed.
             Predicate<String> meant = cancel ? named::contains : LinkOptions.matching(topics);
             DescribeLinks.Link link = wait.until(
                     () -> client.links().describe(name),
@@ -101,7 +102,7 @@ public final class LinksPromoteCommand implements Command {
         return link.topics().stream().filter(topic -> meant.test(topic.name())).toList();
     }
 
-    /** With {@code --force} the operator has accepted a loss. */
+    /** With {@code --force}, the operator has accepted data loss. */
     private boolean isAsWanted(DescribeLinks.Topic topic) {
         return cancel
                 ? topic.state() == DescribeLinks.State.COPYING

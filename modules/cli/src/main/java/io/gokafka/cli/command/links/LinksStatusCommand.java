@@ -40,7 +40,7 @@ public final class LinksStatusCommand implements Command {
         String name = LinkOptions.name(invocation);
         try (GokafkaClient client = connection.connect(invocation)) {
             if (watch) {
-                var _ = client.brokers().list(); // so it goes on through the others when this broker ends
+                var _ = client.brokers().list(); // discovers the other brokers, in case this one fails
             }
             show(invocation.out(), client.links().describe(name));
             while (watch) {

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
+/**
+ * Compares a link's topics and state with the source. Fails unless this cluster has everything that the source had when the command
+ * started.
+ */
 @Declaration(
         arguments = "NAME",
         summary = "compare mirror topics' offsets and checksums with the source",
@@ -94,7 +97,7 @@ public final class LinksVerifyCommand implements Command {
         return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** The partitions that lack records of the source. A stopped partition is a problem, and is not waited for. */
+    /** The partitions that are behind the source. A stopped partition is reported rather than waited for. */
     private static List<String> behind(VerifyLink.Result state, DescribeLinks.Link link, boolean withStopped) {
         Map<TopicPartition, CopyStatus> statuses = new HashMap<>();
         Set<String> promoted = new HashSet<>();

@@ -6,7 +6,7 @@ import io.gokafka.client.GokafkaClient;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks each hop that a source's credentials take: from the command to the brokers, and from them to the source and its registry. */
+/** Checks each hop of a source's credentials: from this command to the brokers, and from them to the source and its registry. */
 final class SourceSecrets {
     private static final String KEY = "ssl.keystore.key";
 

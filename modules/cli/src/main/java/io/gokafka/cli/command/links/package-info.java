@@ -1,4 +1,4 @@
-/** The commands {@code gokafka links}, which copy topics from another cluster and promote the copies. */
+/** The {@code gokafka links} commands, which mirror topics from another cluster and promote them. */
 @NullMarked
 package io.gokafka.cli.command.links;
 

@@ -12,11 +12,14 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Tries each call that a broker makes of an object store. Writes only one object, below a prefix that no broker reads. For one thread and one run. */
+/**
+ * Tries each call that a broker makes to an object store. It writes only one object, under a prefix that no broker reads. Single use, and
+ * not thread-safe.
+ */
 final class StoreCheck {
     private static final String SCRATCH = "checks/";
 
-    // These two keys are a part of the released format of backups.
+    // These two keys are part of the released backup format.
     private static final String BACKUPS = "points/";
     private static final String CLAIM = "cluster";
 
@@ -37,7 +40,7 @@ final class StoreCheck {
     record Finding(String check, Result result, String detail) {}
 
     private interface Step {
-        /** Returns what the step has seen. Throws {@link ObjectStoreException}. */
+        /** Returns what the step observed. Throws {@link ObjectStoreException}. */
         String run() throws InterruptedException;
     }
 
@@ -45,7 +48,7 @@ final class StoreCheck {
     private final String key;
     private final List<Finding> findings = new ArrayList<>();
 
-    /** Each further step would wait for its own timeout. */
+    /** Skips the remaining steps, each of which would wait for its own timeout. */
     private boolean isDown;
 
     StoreCheck(ObjectStore store, UUID id) {
@@ -105,7 +108,7 @@ final class StoreCheck {
         return "";
     }
 
-    /** A conditional write needs a read. Without reads, a plain write still shows whether that right is missing too. */
+    /** A conditional write requires read permission. Without it, a plain write still shows whether write permission is missing too. */
     private String write(boolean findsMissing) throws InterruptedException {
         if (findsMissing) {
             require(store.putIfAbsent(key, bytes(FIRST)), "the store did not save a new object");
@@ -145,7 +148,7 @@ final class StoreCheck {
         }
     }
 
-    /** A cluster works without the right to delete, so a refusal is only a warning. */
+    /** A cluster works without permission to delete, so a rejection is only a warning. */
     private void delete(boolean findsMissing) throws InterruptedException {
         try {
             store.delete(key);

@@ -1,4 +1,4 @@
-/** The command that checks an object store. */
+/** The {@code gokafka object-store} commands. */
 @NullMarked
 package io.gokafka.cli.command.objects;
 

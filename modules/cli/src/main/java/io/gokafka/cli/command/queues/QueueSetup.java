@@ -36,21 +36,24 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The steps of {@code queues create}, and of a queue in {@code apply}. The checks come before the first change, and each step can be repeated. For one use. */
+/**
+ * Sets up a queue, for {@code queues create} and {@code apply}. All checks run before the first change, and each step is idempotent. Single
+ * use.
+ */
 public final class QueueSetup {
 
     private static final String START = "share.auto.offset.reset";
 
     private static final String MAX_BYTES = "max.message.bytes";
 
-    /** A dead letter has more headers than its record, and is not compressed. */
+    /** A dead letter has more headers than the original record, and is not compressed. */
     private static final long LETTER_FACTOR = 8;
 
     private static final long SMALLEST_BATCH = 1 << 20;
 
     private static final long LARGEST_BATCH = 32 << 20;
 
-    /** The queue as it is now. */
+    /** The queue after the setup. */
     public record Result(boolean isNew, String topic, Map<String, String> settings, List<String> warnings) {
         String setting(String name) {
             return settings.getOrDefault(name, "");
@@ -65,16 +68,16 @@ public final class QueueSetup {
     private final String group;
     private final List<String> warnings = new ArrayList<>();
 
-    /** For the queue of a name. */
+    /** {@code group} is the queue's name. */
     public QueueSetup(GokafkaClient client, String group) {
         this.client = client;
         this.group = group;
     }
 
-    /** What the checks have found. {@code listing} is the change that names the topics. */
+    /** The result of the checks. {@code listing} is the change that sets the topic list. */
     public record Checked(
             boolean isNew, String topic, Map<String, String> settings, List<Change> changes, Change listing) {
-        /** The topic of the jobs and the dead-letter topic, as far as the limits of prefixes look at new topics. */
+        /** The job topic and the dead-letter topic, with the properties that prefix limits check. */
         public List<CheckPrefixLimits.Topic> newTopics(String jobs, int partitions) {
             return List.of(
                     new CheckPrefixLimits.Topic(jobs, partitions, 0, Map.of(), false),
@@ -87,13 +90,13 @@ public final class QueueSetup {
             return settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
         }
 
-        /** The group's settings that the set-up writes. */
+        /** The group settings that the setup writes. */
         public List<Change> allChanges() {
             return Stream.concat(changes.stream(), Stream.of(listing)).toList();
         }
     }
 
-    /** Only reads, so the brokers have not validated the result's changes. */
+    /** Changes nothing, so the brokers have not validated the returned changes. */
     public Checked check(Optional<String> named, Map<String, String> given) {
         Optional<GroupType> type = ShareGroups.typeOf(client, group);
         if (type.filter(found -> found != GroupType.SHARE).isPresent()) {
@@ -133,7 +136,7 @@ public final class QueueSetup {
         return new Checked(type.isEmpty(), topic, settings, changes, listing);
     }
 
-    /** {@code given} has the group's settings that flags name. */
+    /** {@code given} holds the group settings from the flags. */
     public Result run(Optional<String> named, Optional<Integer> partitions, Map<String, String> given) {
         Checked queue = check(named, given);
         try {
@@ -177,12 +180,12 @@ public final class QueueSetup {
                 client.queues().reset(group, Map.of());
             }
         }
-        // Last, so that the brokers do not give the group its offsets before the reset above.
+        // This comes last, so that the brokers do not initialize the group's offsets before the reset above.
         client.groups().alterSettings(group, List.of(queue.listing()));
         return new Result(queue.isNew(), topic, settings, warnings);
     }
 
-    /** The own settings that a new queue would get, without the list of topics. */
+    /** The settings that a new queue would get, without the topic list. */
     public Map<String, String> settingsIfNew(Map<String, String> given) {
         List<DescribeConfig.Entry> inherited = client.groups().settings(group).stream()
                 .map(each -> each.source() != DescribeConfig.Source.GROUP
@@ -212,7 +215,7 @@ public final class QueueSetup {
         return new Change(name, AlterTopicConfig.Operation.SET, Optional.of(value));
     }
 
-    /** A group without a list of topics has the topics that its workers have read. */
+    /** Without a topic list, a group's topics are those that its workers have read. */
     private SequencedSet<String> topicsOf(Map<String, String> settings) {
         List<String> listed = QueueKeys.topicsIn(settings);
         return new LinkedHashSet<>(
@@ -223,7 +226,7 @@ public final class QueueSetup {
                         : listed);
     }
 
-    /** A flag comes first, then a value that the group has, then the default of a queue. */
+    /** A flag overrides the group's current value, which overrides the default for queues. */
     private Map<String, String> changedSettings(
             List<DescribeConfig.Entry> before, Map<String, String> given, String prefix) {
         Map<String, String> now = valuesOf(before);
@@ -286,7 +289,7 @@ public final class QueueSetup {
         }
     }
 
-    /** A team's ACL on its own prefix does not cover the dead-letter topic. A broker names only the first of several missing rights. */
+    /** A team's ACL on its own prefix does not cover the dead-letter topic, and a broker reports only the first missing permission. */
     private static RequestException withAdvice(String letters, RequestException refusal) {
         String message = refusal.failure().message();
         if (refusal.code() != ErrorCode.TOPIC_DENIED || !message.contains("'" + letters + "'; an administrator ")) {
@@ -310,7 +313,7 @@ public final class QueueSetup {
         }
     }
 
-    /** A topic that exists needs no right to create it. */
+    /** An existing topic needs no permission to create it. */
     private Metadata.Topic ensure(String topic, int partitions, Map<String, String> settings) {
         try {
             return find(topic).orElseGet(() -> client.topics().create(topic, partitions, 0, settings));

@@ -38,7 +38,7 @@ public final class QueuesListCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Empty for a group that was deleted meanwhile, or that the user may only list. */
+    /** Empty if the group has just been deleted, or the user may only list it. */
     private static Optional<QueueViews.Queue> describe(GokafkaClient client, String group) {
         try {
             return Optional.of(ShareGroups.describe(client, client.groups().describe(group)));

@@ -1,4 +1,4 @@
-/** The commands {@code gokafka queues}. A queue is a topic with a share group, so the views are those of {@code groups}. */
+/** The {@code gokafka queues} commands. A queue is a topic with a share group, so they use the views in {@code groups}. */
 @NullMarked
 package io.gokafka.cli.command.queues;
 

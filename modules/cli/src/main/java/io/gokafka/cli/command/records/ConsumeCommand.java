@@ -68,7 +68,7 @@ import org.jspecify.annotations.Nullable;
                 and `valueBase64`.
                 """)
 public final class ConsumeCommand extends ClientCommand {
-    /** Large polls, as each costs a look at the positions; bytes are what bounds them. */
+    /** Large, because each poll costs a position check. The byte limit is what bounds a poll. */
     private static final int POLL_RECORDS = 10_000;
 
     @ParametersDelegate
@@ -191,7 +191,7 @@ public final class ConsumeCommand extends ClientCommand {
     private void read(Invocation invocation, GokafkaClient client, RecordSink sink, Reading.Plan plan) {
         try (Consumer consumer = client.consumer(consumerConfig(plan.start()))) {
             Reading reading = new Reading(client, consumer, sink, plan);
-            reading.begin(); // until then there is nothing to write out or to commit when it is stopped
+            reading.begin(); // before this point, a signal has nothing to flush or commit
             invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
             reading.run(invocation);
         }
@@ -210,7 +210,7 @@ public final class ConsumeCommand extends ClientCommand {
                 "to change the group's offsets, use 'gokafka groups reset'");
     }
 
-    /** Consumers of other tools wait; somebody who looks at a screen may think that this one does not work. */
+    /** Other tools' consumers wait for records, so someone at a terminal might think that this one is broken. */
     private void tellIfNothing(Terminal terminal, RecordSink sink) {
         if (!follow && sink.isEmpty() && Terminal.errorIsScreen()) {
             terminal.err().println("gokafka: no records to read yet; use --follow to wait for new ones");
@@ -253,7 +253,7 @@ public final class ConsumeCommand extends ClientCommand {
         }
     }
 
-    /** Printed records lose their transaction, so a copy of an aborted one would be committed. */
+    /** Printed records lose their transaction, so copying an aborted record would commit it. */
     private Isolation isolation() {
         return isolation == null ? Isolation.READ_COMMITTED : isolation;
     }
@@ -263,7 +263,7 @@ public final class ConsumeCommand extends ClientCommand {
         return isJson();
     }
 
-    /** Also by {@code --format json}, as other tools have it. */
+    /** Other tools use {@code --format json}, so that works too. */
     private boolean isJson() {
         return output.isJson() || "json".equals(format);
     }
@@ -285,7 +285,7 @@ public final class ConsumeCommand extends ClientCommand {
         }
     }
 
-    /** Without commits of its own: an offset is committed once its record has been written out, not when it was read. */
+    /** Disables auto-commit, because an offset must be committed only after its record has been printed. */
     private ConsumerConfig consumerConfig(Optional<StartPosition> start) {
         boolean atEnd = start.filter(s -> s instanceof StartPosition.End).isPresent();
         ConsumerConfig config = ConsumerConfig.defaults()

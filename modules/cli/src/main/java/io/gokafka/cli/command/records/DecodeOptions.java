@@ -33,7 +33,7 @@ final class DecodeOptions {
             description = "Same as --value-format, for keys")
     private @Nullable String keys;
 
-    /** Empty when all bytes stay as they are. */
+    /** Empty if nothing is to be decoded. */
     Optional<RecordDecoder> decoder(Supplier<SchemaCodec> codec) {
         return decode || keys != null || values != null
                 ? Optional.of(new RecordDecoder(codec, format("--key-format", keys), format("--value-format", values)))

@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends many records, and knows what became of them. Memory is bounded by the producer, whose {@code send} blocks while too much is
- * under way; of a record that is answered nothing is kept.
+ * Sends records and tracks their outcome. Memory is bounded, because the producer's {@code send} blocks while too much is in flight, and
+ * nothing is kept for an acknowledged record.
  *
- * <p>For one thread; the producer counts on others.
+ * <p>Call it from one thread. The producer's callbacks update the counts from others.
  */
 final class Deliveries {
     private final Producer producer;
@@ -31,9 +31,9 @@ final class Deliveries {
     /**
      * A record that was not delivered.
      *
-     * @param index how many were sent before it
-     * @param line the number of its line
-     * @param cause why
+     * @param index the number of records sent before it
+     * @param line its line number
+     * @param cause the failure
      */
     private record Undelivered(long index, long line, Throwable cause) {}
 
@@ -45,7 +45,7 @@ final class Deliveries {
     /**
      * Sends a record.
      *
-     * @param line the number of its line, for messages
+     * @param line its line number, for error messages
      */
     void send(ProducerRecord record, long line) {
         long index = sent++;
@@ -67,12 +67,12 @@ final class Deliveries {
                 failure, (known, other) -> known != null && known.index() < failure.index() ? known : other);
     }
 
-    /** Whether one was not delivered: no more should be sent, as they would leave a gap. */
+    /** Whether a record has failed. Sending more would leave a gap. */
     boolean failed() {
         return firstFailure.get() != null;
     }
 
-    /** Waits for what is under way; throws if not all were delivered. */
+    /** Waits for the records in flight, and throws unless all were delivered. */
     void end() {
         producer.flush();
         progress.end();
@@ -82,7 +82,7 @@ final class Deliveries {
         }
     }
 
-    /** No more records can be had or sent: waits for what is under way, and adds to the failure what became of it. */
+    /** Ends after a failure to read or send. Waits for the records in flight, and adds their outcome to the error. */
     CliException cutShort(RuntimeException failure, long line) {
         producer.flush();
         progress.end();
@@ -90,7 +90,7 @@ final class Deliveries {
         return withOutcome(Objects.requireNonNull(firstFailure.get()));
     }
 
-    /** For people: how much is safe. */
+    /** Describes how much was acknowledged. */
     String outcome() {
         long safe = records();
         return safe == 0
@@ -100,7 +100,7 @@ final class Deliveries {
 
     private CliException withOutcome(Undelivered failure) {
         ErrorReport report = ErrorReport.of(failure.cause());
-        // Only where all records before the line are written, and none behind it, is there a place to go on.
+        // Resuming is possible only if every record before the line was written, and none after it.
         boolean goesOn = records() > 0 && records() == failure.index() && report.exitCode() == ExitCode.FAILED;
         String next = goesOn
                 ? " before line " + failure.line() + "; fix the problem and resume with --from-line " + failure.line()

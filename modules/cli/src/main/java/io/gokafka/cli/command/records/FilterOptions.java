@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Which records {@code consume} prints. The console's "Copy as command" writes these flags, and both use the same search. */
+/** Selects the records that {@code consume} prints. The console's "Copy as command" generates these flags, and both use the same search. */
 final class FilterOptions {
     @Parameter(
             names = "--offsets",
@@ -51,12 +51,12 @@ final class FilterOptions {
 
     private boolean hasReported;
 
-    /** Whether a flag chooses among the records. */
+    /** Whether any filter is set. */
     boolean isSet() {
         return offsets != null || search != null || filter != null;
     }
 
-    /** Empty without {@code --offsets}. {@code isPlaced} says whether other flags name a partition or a start. */
+    /** Empty without {@code --offsets}. {@code isPlaced} is whether other flags specify a partition or a start. */
     List<OffsetRange> ranges(boolean isPlaced, boolean inGroup, boolean follows) {
         if (offsets == null) {
             return List.of();
@@ -72,7 +72,7 @@ final class FilterOptions {
         return ranges;
     }
 
-    /** The records to print. The search looks at the text that {@code decoder} gives, and else at the bytes. */
+    /** Matches the records to print. The search uses the decoded text if there is any, and otherwise the bytes. */
     Predicate<Record> wanted(boolean inGroup, Optional<RecordDecoder> decoder, PrintStream err) {
         if (search == null && (isRegex || in != RecordSearch.Part.ALL)) {
             throw CliException.usage("--regex and --in require --search TEXT");
@@ -101,7 +101,7 @@ final class FilterOptions {
         }
     }
 
-    /** A record that is not printed would not show that it could not be decoded, so the first failure is reported. */
+    /** Reports the first decoding failure, which would go unnoticed if its record were filtered out. */
     private @Nullable String text(byte @Nullable [] bytes, Decoding decoding, PrintStream err) {
         if (decoding.problem().isPresent() && !hasReported) {
             hasReported = true;

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Commits how far each assigned partition was written out, or where its reading began: once a second, when a partition is given up, and at the end. Output is
- * flushed before each commit, so that a crash can only repeat records, not lose them. For one thread.
+ * Commits each assigned partition's printed position, or its start position: once a second, on revocation and at the end. Output is flushed
+ * before each commit, so a crash can repeat records but not lose them. Not thread-safe.
  */
 final class GroupCommits implements RebalanceListener {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -37,10 +37,10 @@ final class GroupCommits implements RebalanceListener {
     }
 
     /**
-     * Notes where the reading of each partition has begun. Without that commit, the next run with {@code --from end} would skip what is written
-     * in between.
+     * Records where reading started in each partition. Without that commit, the next run with {@code --from end} would skip whatever is
+     * written in between.
      *
-     * @param polled the records of the last poll, before any of them is written
+     * @param polled the records of the last poll, before any of them is printed
      */
     void noteStarts(List<ConsumerRecord> polled) {
         if (enabled && !started.containsAll(consumer.assignment())) {
@@ -61,7 +61,7 @@ final class GroupCommits implements RebalanceListener {
         started.removeAll(partitions);
     }
 
-    /** A record was written. */
+    /** Marks a record as printed. */
     void handed(ConsumerRecord record) {
         if (enabled) {
             next.put(record.topicPartition(), record.offset() + 1);
@@ -89,7 +89,7 @@ final class GroupCommits implements RebalanceListener {
             if (!isMember || !isFenced) {
                 throw e;
             }
-            // The partitions have gone to another member, which reads those records again.
+            // The partitions were reassigned, and their new owner rereads those records.
         }
         next.clear();
     }

@@ -22,7 +22,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the N records with the newest timestamps among the last N records of each partition. Reads backwards in growing windows, because markers, compaction and a search leave gaps. For one use by one thread. */
+/**
+ * Finds the N records with the newest timestamps among the last N of each partition. It reads backward in growing windows, because markers,
+ * compaction and filters leave gaps. Single use, and not thread-safe.
+ */
 final class LastRecords {
     static final int MAX_RECORDS = 100_000;
 
@@ -36,7 +39,7 @@ final class LastRecords {
             .thenComparingLong(ConsumerRecord::offset)
             .thenComparingInt(ConsumerRecord::partition);
 
-    /** The unread offsets of a partition, and the wanted records of the window that is being read. */
+    /** A partition's unread offsets, and the matching records in the current window. */
     private static final class Rest {
         final Deque<ConsumerRecord> window = new ArrayDeque<>();
         final List<OffsetGap> gaps;
@@ -72,7 +75,7 @@ final class LastRecords {
         }
     }
 
-    /** The oldest first, and each partition in its own order. Changes the consumer's assignment. */
+    /** Returns the oldest first, preserving each partition's order. Changes the consumer's assignment. */
     List<ConsumerRecord> read() {
         for (int size = count / Math.max(1, rests.size()) + 1;
                 !rests.isEmpty();
@@ -99,7 +102,7 @@ final class LastRecords {
         return rest.taken == count || rest.end <= rest.start;
     }
 
-    /** Timestamps need not be in order, but the broker knows the offset before which all are too old to make the list. */
+    /** Timestamps can be out of order, but the broker knows the offset before which all are too old to qualify. */
     private void skipOlder() {
         long oldest = newest.size() == count ? newest.element().timestamp() : 0;
         if (oldest > 0) {

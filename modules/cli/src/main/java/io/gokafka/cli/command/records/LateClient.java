@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client that connects at its first use, so that a command finds the faults of its input without a cluster. For one thread. */
+/** Connects on first use, so that a command can validate its input without a cluster. Not thread-safe. */
 final class LateClient implements AutoCloseable {
-    /** Longer than an election of the metadata's leader. */
+    /** Longer than a metadata leader election. */
     private static final Duration PRODUCER_ID_TIMEOUT = Duration.ofSeconds(8);
 
     private final ConnectionOptions connection;
@@ -38,7 +38,7 @@ final class LateClient implements AutoCloseable {
         return client;
     }
 
-    /** A producer would wait for its id until its delivery timeout, so a cluster that cannot give one is reported first. */
+    /** A producer would wait for its ID until the delivery timeout, so first check that the cluster can assign one. */
     Producer producer(ProducerConfig config) {
         if (config.acks() != Acks.NONE
                 && get().ask(new Metadata(List.of(), false, false))

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Which lines are records, and how. */
+/** The flags that control how lines become records. */
 final class LineOptions {
-    /** A file up to this size is read before anything is written, so that a line that is no record costs nothing. */
+    /** A file up to this size is validated before anything is written, so that an invalid line does no harm. */
     private static final long CHECKED_BYTES = 64 << 20;
 
     @Parameter(
@@ -69,7 +69,7 @@ final class LineOptions {
                     "Write a null value for --key, which deletes the key in a compacted topic; without --key, read one key per line")
     private boolean tombstone;
 
-    /** What a line is. */
+    /** The format of a line. */
     enum Input {
         TEXT,
         JSON
@@ -83,7 +83,7 @@ final class LineOptions {
         return input == Input.JSON;
     }
 
-    /** Whether the user has left it to the default what a line is. */
+    /** Whether the user left the line format at its default. */
     boolean isInputUnsaid() {
         return input == null && !raw && keySeparator == null;
     }
@@ -92,7 +92,7 @@ final class LineOptions {
         return keepsPartitions;
     }
 
-    /** What is read, for messages. */
+    /** The input's name, for messages. */
     String source() {
         return file == null ? "standard input" : file.toString();
     }
@@ -105,7 +105,7 @@ final class LineOptions {
         return keySeparator != null;
     }
 
-    /** Refuses the other sources of values and of keys beside {@code --tombstone}. */
+    /** Rejects other sources of keys and values with {@code --tombstone}. */
     void checkTombstone(boolean hasKey, boolean hasValue) {
         if (hasValue || hasKeys() || isJson()) {
             throw CliException.usage(
@@ -116,7 +116,7 @@ final class LineOptions {
         }
     }
 
-    /** Refuses what a record that is an argument cannot go with. */
+    /** Rejects the flags that do not apply when the value is an argument. */
     void checkUnused() {
         if (file != null) {
             throw CliException.usage("specify a value or --file, not both");
@@ -134,7 +134,7 @@ final class LineOptions {
         }
     }
 
-    /** Refuses what cannot go together, and a file that is not there. */
+    /** Rejects conflicting flags and a missing file. */
     void check() throws IOException {
         if (isJson() && (keySeparator != null || raw)) {
             throw CliException.usage(
@@ -155,12 +155,12 @@ final class LineOptions {
         }
     }
 
-    /** Whether the input can be read twice, and is small enough for that. */
+    /** Whether the input can be read twice, and is small enough to do so. */
     boolean canBeCheckedFirst() throws IOException {
         return file != null && Files.isRegularFile(file) && Files.size(file) <= CHECKED_BYTES;
     }
 
-    /** The lines, from the first one that is wanted. */
+    /** Opens the lines, skipping to {@code --from-line}. */
     RecordLines open(InputStream in, boolean isTyped, Consumer<String> notes) {
         RecordLines lines = new RecordLines(in, new RecordLines.Form(source(), separator(), raw, isTyped), notes);
         lines.skipTo(fromLine == null ? 1 : fromLine);
@@ -171,10 +171,10 @@ final class LineOptions {
         return file == null ? terminal.in() : Files.newInputStream(file);
     }
 
-    /** How much of {@link #stream} is read, 0 to 1; 0 for what has no size. */
+    /** The fraction of {@link #stream} that has been read, or 0 if its size is unknown. */
     double partRead(InputStream in) {
         try {
-            int left = file == null || !Files.isRegularFile(file) ? 0 : in.available(); // tells no more than 2 GiB
+            int left = file == null || !Files.isRegularFile(file) ? 0 : in.available(); // capped at 2 GiB
             return file == null || left == 0 || left == Integer.MAX_VALUE ? 0 : 1 - (double) left / Files.size(file);
         } catch (IOException _) {
             return 0; // only the estimate is lost

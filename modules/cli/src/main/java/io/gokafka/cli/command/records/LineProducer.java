@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a record for each line of a file or of standard input, and tells the user how far it is and what came of it. */
+/** Produces a record for each line of a file or of standard input, and reports the progress and the outcome. */
 final class LineProducer {
     private static final String NOTHING_WRITTEN = "; nothing was written";
     private static final Pattern OUTPUT_OF_CONSUME =
@@ -43,16 +43,16 @@ final class LineProducer {
     private final boolean typed;
     private final byte @Nullable [] key;
 
-    /** A file is read twice, and each note is told once. */
+    /** A file is read twice, but each note is printed once. */
     private final Set<String> told = new HashSet<>();
 
     private boolean hasLookedAtForm;
     private boolean hasToldOfSeconds;
 
     /**
-     * Prepares the writing.
+     * Creates a producer for one input.
      *
-     * @param key that of each record, unless the lines have keys
+     * @param key the key of every record, unless the lines have their own
      */
     LineProducer(
             LineOptions options,
@@ -69,7 +69,7 @@ final class LineProducer {
         typed = !options.hasFile() && terminal.source() == Terminal.Source.KEYBOARD;
     }
 
-    /** Reads a small file once without writing, so that the user learns of its faults before any record is written. */
+    /** Reads a small file once without producing, so that errors are found before any record is written. */
     void checkFile() throws IOException {
         if (!options.canBeCheckedFirst()) {
             return;
@@ -87,7 +87,7 @@ final class LineProducer {
         }
     }
 
-    /** Writes all of them. */
+    /** Produces all records. */
     void run(Producer producer) throws IOException {
         if (typed) {
             greet();
@@ -110,7 +110,7 @@ final class LineProducer {
 
     private void send(RecordLines lines, Deliveries deliveries) {
         try {
-            // Before the next line is waited for: it may never come, and nobody would be told of a failure.
+            // Check before waiting for the next line, which may never come, so that a failure is always reported.
             while (!deliveries.failed()) {
                 var line = lines.next();
                 if (line == null) {

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The offsets of one partition that {@code consume --offsets} names.
+ * One partition's range in {@code consume --offsets}.
  *
  * @param last empty for all records from {@code first} on
  */
 record OffsetRange(int partition, long first, OptionalLong last) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}):(\\d{1,18})(-(\\d{1,18})?)?");
 
-    /** Reads {@code 0:10-19,1:5-,2:7}. */
+    /** Parses a list such as {@code 0:10-19,1:5-,2:7}. */
     static List<OffsetRange> parse(String text) {
         List<OffsetRange> ranges =
                 Stream.of(text.split(",", -1)).map(OffsetRange::parseOne).toList();

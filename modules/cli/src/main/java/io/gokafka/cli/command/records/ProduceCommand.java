@@ -162,7 +162,7 @@ public final class ProduceCommand extends ClientCommand {
         }
     }
 
-    /** What was typed as a record may have been taken for something else: then there is nothing to write. */
+    /** If the intended value was interpreted as another argument, there is nothing to write. */
     private void checkSource(Terminal terminal, TargetOptions.Target target) {
         if (terminal.source() == Terminal.Source.NOTHING
                 && !lineOptions.hasFile()
@@ -171,7 +171,7 @@ public final class ProduceCommand extends ClientCommand {
         }
     }
 
-    /** Before somebody types records that cannot be written. A topic that does not exist is left to the producer. */
+    /** Fails before the user types records that cannot be written. A missing topic is left to the producer. */
     private static void checkPartition(GokafkaClient client, TargetOptions.Target target) {
         if (target.doubt().isEmpty() || target.partition().isEmpty()) {
             return;

@@ -5,9 +5,9 @@ import io.gokafka.cli.error.CliException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that make {@code consume} a worker of a queue. */
+/** The flags that make {@code consume} a queue worker. */
 final class QueueOptions {
-    /** What is said about each record that was written out. */
+    /** How each printed record is acknowledged. */
     enum Verdict {
         ACCEPT,
         RELEASE,
@@ -49,7 +49,7 @@ final class QueueOptions {
         }
     }
 
-    /** Refuses a flag that a worker of a queue cannot follow. */
+    /** Rejects a flag that a queue worker does not support. */
     void exclude(boolean isGiven, String flag, String instead) {
         if (isSet() && isGiven) {
             throw CliException.usage("--queue cannot be used with " + flag + "; " + instead);

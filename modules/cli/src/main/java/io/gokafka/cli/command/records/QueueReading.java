@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code consume --queue}: writes the records of a share group out, and acknowledges them after that. So a crash can repeat records, but not lose
- * them. For one thread.
+ * Implements {@code consume --queue}. It prints a share group's records before acknowledging them, so a crash can repeat records but not
+ * lose them. Not thread-safe.
  */
 final class QueueReading {
     private static final int BATCH = 500;
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    /** Records may wait that this worker does not get: they pause before a retry, wait behind their key, or belong to other members. */
+    /** This worker may never get some waiting records: they may be backing off, blocked by their key or held by other members. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
     private final Invocation invocation;
@@ -46,7 +46,7 @@ final class QueueReading {
         this.topic = topic;
     }
 
-    /** Without {@code follow}, ends when no record waits or is in flight, or with a warning after {@link #MAX_IDLE}. */
+    /** Without {@code follow}, ends once no record is waiting or in flight, or with a warning after {@link #MAX_IDLE}. */
     void run(Optional<StartPosition> start, boolean follow) {
         prepare(start);
         try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(options.group(), topic))) {
@@ -80,7 +80,7 @@ final class QueueReading {
         worker.stop();
     }
 
-    /** As with {@code --group}, a group that has not read the topic begins at its beginning, unless the user or a setting says otherwise. */
+    /** As with {@code --group}, a group that is new to the topic starts at the beginning, unless a flag or setting says otherwise. */
     private void prepare(Optional<StartPosition> start) {
         String group = options.group();
         Metadata.Topic described = client.topics().describe(topic);

@@ -28,14 +28,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads records and hands them on, until the end that was there at the start, or until it is told to stop. For one thread. */
+/** Reads records into the sink, up to the end offsets at the start or until it is stopped. Not thread-safe. */
 final class Reading {
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** A position can reach the end without a record, and a poll then waits for its full timeout. */
+    /** A position can reach the end without returning a record, in which case the poll waits for its full timeout. */
     private static final Duration POLL_BEFORE_END = Duration.ofMillis(20);
 
-    /** A member that died takes up to a session timeout until its partitions are free. */
+    /** A dead member's partitions are freed only after its session timeout. */
     private static final Duration ASSIGNMENT_TIMEOUT = Duration.ofSeconds(60);
 
     private final GokafkaClient client;
@@ -54,15 +54,15 @@ final class Reading {
     /**
      * What to read.
      *
-     * @param target the topic, and perhaps a partition
-     * @param start where to begin, if the user said so
+     * @param target the topic and optional partition
+     * @param start where to start, if specified
      * @param inGroup whether the consumer has a group
-     * @param follow whether to go on at the end
-     * @param isolation which records of transactions are wanted
-     * @param ranges the offsets to read instead of the target's partitions and the start; may be empty
-     * @param printed which of the records that are read are handed on
-     * @param last how many of the newest records are wanted, instead of a start
-     * @param times the wanted timestamps, if the user named an end
+     * @param follow whether to keep waiting at the end
+     * @param isolation the isolation level
+     * @param ranges the offsets to read, which override the target's partition and the start; may be empty
+     * @param printed selects the records to print
+     * @param last how many of the newest records to read, instead of a start
+     * @param times the timestamp range, if the user specified an end
      */
     record Plan(
             TargetOptions.Target target,
@@ -84,13 +84,13 @@ final class Reading {
         commits = new GroupCommits(consumer, plan.inGroup(), sink::flush);
     }
 
-    /** Makes {@link #run} end soon; for any thread. */
+    /** Makes {@link #run} return soon. Thread-safe. */
     void stop() {
         stopped = true;
         consumer.wakeup();
     }
 
-    /** Warns if an open transaction hides records that were asked for. */
+    /** Warns if an open transaction hides requested records. */
     void run(Invocation invocation) {
         java.util.function.Consumer<String> note = text -> invocation.err().println("warning: " + text);
         if (plan.follow()) {
@@ -107,7 +107,7 @@ final class Reading {
                 .sum());
         read();
         if (!stopped && !sink.isFull()) {
-            // A group's next run continues where this one stopped, so it misses nothing.
+            // A group's next run continues from here, so it misses nothing.
             PartitionEnds.explain(blocked).ifPresent(plan.inGroup() ? note : invocation::warnIncomplete);
         }
     }
@@ -118,7 +118,7 @@ final class Reading {
             commits.noteStarts(records);
             records.forEach(this::hand);
             if (plan.follow() || records.isEmpty()) {
-                sink.flush(); // somebody may be watching
+                sink.flush(); // someone may be watching
             }
             commits.commitWhenDue();
         }
@@ -127,9 +127,9 @@ final class Reading {
         commits.commit();
     }
 
-    /** To be called first. Waits for the cluster, and cannot be stopped. */
+    /** Must be called first. Waits for the cluster, and cannot be stopped. */
     void begin() {
-        Metadata.Topic topic = client.topics().describe(plan.target().topic()); // fails if there is none
+        Metadata.Topic topic = client.topics().describe(plan.target().topic()); // fails if the topic does not exist
         if (!plan.ranges().isEmpty()) {
             beginRanges(topic);
             return;
@@ -154,7 +154,7 @@ final class Reading {
         }
     }
 
-    /** Leaves the consumer at the ends, where {@code --follow} goes on. */
+    /** Leaves the consumer at the end offsets, where {@code --follow} continues. */
     private void writeLast(List<TopicPartition> partitions, int count) {
         LastRecords last = new LastRecords(client.topics(), consumer, count, this::isPrinted);
         partitions.forEach(p -> last.add(
@@ -239,7 +239,7 @@ final class Reading {
         }
     }
 
-    /** Positions, not records, say whether the end is reached: the last offset may be the cluster's own and never be returned. */
+    /** Uses positions rather than records, because the last offset may be a control record that is never returned. */
     private boolean atEnd() {
         Set<TopicPartition> assigned = consumer.assignment();
         if (!assigned.isEmpty()) {
@@ -251,7 +251,7 @@ final class Reading {
         return !assigned.isEmpty() && assigned.stream().allMatch(p -> consumer.position(p) >= end(p));
     }
 
-    /** The offset at which reading stops, decided when the partition is first seen. */
+    /** The offset at which reading stops, fixed when the partition is first seen. */
     private long end(TopicPartition partition) {
         if (!ends.containsKey(partition)) {
             findEnds(Stream.concat(Stream.of(partition), consumer.assignment().stream())
@@ -272,7 +272,7 @@ final class Reading {
         }
     }
 
-    /** Any record may have an early timestamp, so a time range ends a partition early only if the user says that it is ordered. */
+    /** Any record may have an early timestamp, so a time range ends a partition early only if the user says that timestamps are ordered. */
     private long requestedEnd(TopicPartition partition) {
         return plan.times()
                 .filter(TimeRange::isOrdered)

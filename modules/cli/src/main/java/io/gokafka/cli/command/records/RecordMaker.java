@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes records that have in common where they go and what headers they have.
+ * Builds records that share a destination and headers.
  *
- * @param target where to
- * @param headers asked once for each record
- * @param keys encodes the keys that have a schema; throws {@link PartEncoder.Misfit}
- * @param values the same for the values
+ * @param target the destination
+ * @param headers called once per record
+ * @param keys encodes keys that have a schema; throws {@link PartEncoder.Misfit}
+ * @param values the same for values
  */
 record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, PartEncoder keys, PartEncoder values) {
     ProducerRecord make(byte @Nullable [] key, byte @Nullable [] value) {
@@ -35,9 +35,9 @@ record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, 
     }
 
     /**
-     * The record of a JSON line. The common headers follow the line's own.
+     * Builds the record for a JSON line. The common headers follow the line's own.
      *
-     * @param keepsPartition whether the line's partition is used, if it names one
+     * @param keepsPartition whether to use the line's partition, if it has one
      * @throws IllegalArgumentException for a tombstone that would get a due time
      */
     ProducerRecord make(JsonRecord line, boolean keepsPartition) {
@@ -56,7 +56,7 @@ record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, 
                 line.timestamp());
     }
 
-    /** An encoded key or value begins with its schema's id. A header that names a schema would make readers take that id for data. */
+    /** An encoded key or value starts with its schema ID. A header that also names a schema would make readers treat that ID as data. */
     private boolean isReplaced(Header header, JsonRecord line) {
         return switch (header.key()) {
             case FramedBytes.KEY_HEADER -> keys.hasSchema() || line.keySchema().isPresent();

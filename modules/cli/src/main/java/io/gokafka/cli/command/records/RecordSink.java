@@ -12,9 +12,9 @@ import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.client.ConsumerRecord;
 import java.util.function.LongSupplier;
 
-/** Writes consumed records out, up to a number of them, and says how far it is. For one thread. */
+/** Prints consumed records up to a limit, and reports progress. Not thread-safe. */
 final class RecordSink {
-    /** How a record is written. */
+    /** Formats a record. */
     private interface Form {
         void write(TopicPartition partition, Record record, Output out);
     }
@@ -32,7 +32,7 @@ final class RecordSink {
         this.form = form;
         out = terminal.out();
         progress = new Progress(terminal.err(), Terminal.errorIsScreen(), System::nanoTime);
-        showProgress = !Terminal.outputIsScreen(); // where the records themselves are the progress
+        showProgress = !Terminal.outputIsScreen(); // on a terminal, the records themselves show the progress
     }
 
     static RecordSink text(Terminal terminal, long limit, RecordTemplate template) {
@@ -59,7 +59,7 @@ final class RecordSink {
         return records >= limit;
     }
 
-    /** How many more records may be written. */
+    /** How many more records may be printed. */
     long room() {
         return limit - records;
     }
@@ -86,7 +86,7 @@ final class RecordSink {
         progress.end();
     }
 
-    /** Adds an estimate to the progress, by how many records are still to be read. */
+    /** Adds a time estimate to the progress, based on the number of records left. */
     void estimateBy(LongSupplier left) {
         progress.estimateBy(() -> (double) records / Math.min(limit, records + left.getAsLong()));
     }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The flags of {@code produce} that give records a due time. */
+/** The {@code produce} flags that give records a due time. */
 final class ScheduleOptions {
     static final String NO_TOMBSTONE =
             "a tombstone cannot be scheduled, because a null value cancels the key's schedule immediately;"
@@ -37,7 +37,7 @@ final class ScheduleOptions {
             description = "Delivery delay for each record in a schedule topic, such as 90s or 3d")
     private @Nullable String span;
 
-    /** The headers of the next record. A span counts from each record, because a pipe can stay open for days. */
+    /** Supplies each record's headers. A delay is measured per record, because a pipe can stay open for days. */
     Supplier<List<Header>> headers(List<Header> others, InstantSource clock) {
         boolean hasHeader = others.stream().anyMatch(header -> header.key().equals(ScheduledRecords.DELIVER_AT));
         if ((time != null && span != null) || (isUsed() && hasHeader)) {
@@ -64,7 +64,7 @@ final class ScheduleOptions {
         }
     }
 
-    /** An ordinary topic ignores the header, and a producer would create a missing topic as an ordinary topic. */
+    /** An ordinary topic ignores the header, and a producer would auto-create a missing topic as an ordinary one. */
     void checkTopic(GokafkaClient client, String topic) {
         if (!isUsed()) {
             return;
@@ -95,7 +95,7 @@ final class ScheduleOptions {
         return time != null ? "--deliver-at" : "--deliver-in";
     }
 
-    /** A number without a unit would be milliseconds, and would deliver the record too early. */
+    /** Requires a unit, because a bare number would mean milliseconds and deliver the record too early. */
     private static Duration delay(String text) {
         if (!text.matches("\\d{1,11}(ms|s|m|min|h|d)")) {
             throw CliException.usage(

@@ -7,7 +7,7 @@ import io.gokafka.cli.schema.SchemaName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The schemas by which {@code produce} encodes keys and values. */
+/** The schemas that {@code produce} uses to encode keys and values. */
 final class SchemaOptions {
     @Parameter(
             names = "--value-schema",

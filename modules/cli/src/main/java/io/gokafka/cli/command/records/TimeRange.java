@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The timestamps that {@code consume --until} prints, in milliseconds since 1970. {@code until} is excluded.
+ * The timestamps that {@code consume --until} prints, in epoch milliseconds. {@code until} is exclusive.
  *
- * @param isOrdered whether the user vouches that each partition's timestamps never decrease
+ * @param isOrdered whether the user guarantees that timestamps never decrease within a partition
  */
 record TimeRange(long from, long until, boolean isOrdered) {
-    /** Throws {@link CliException}. */
+    /** Throws {@link CliException} for an invalid range. */
     static TimeRange of(Optional<StartPosition> start, StartPosition end, boolean isOrdered) {
         if (!(end instanceof StartPosition.AtTime(Instant last))) {
             throw CliException.usage(

@@ -1,4 +1,4 @@
-/** The commands {@code gokafka produce} and {@code gokafka consume}, which write and read records. */
+/** The {@code gokafka produce} and {@code gokafka consume} commands. */
 @NullMarked
 package io.gokafka.cli.command.records;
 

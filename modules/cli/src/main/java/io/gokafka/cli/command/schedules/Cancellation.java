@@ -5,7 +5,7 @@ import io.gokafka.cli.text.Json;
 import java.util.Locale;
 import java.util.Map;
 
-/** What {@code schedules cancel} has done with one key. */
+/** The outcome of {@code schedules cancel} for one key. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Cancellation(byte[] key, Outcome outcome, boolean isDryRun) {
     boolean hasSucceeded() {

@@ -7,11 +7,11 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import java.util.Optional;
 
-/** A list of waiting records ends at each partition's oldest open transaction. Later records are hidden, also those of other producers. */
+/** A list of waiting records ends at each partition's oldest open transaction, which hides later records even from other producers. */
 final class HiddenRecords {
     private HiddenRecords() {}
 
-    /** Says why a list that begins after this call may lack records that were written before this call. Blocks. */
+    /** Explains why a list requested after this call may miss records that were written before it. Blocks. */
     static Optional<String> cause(GokafkaClient client, String topic) {
         List<PartitionEnds.End> blocked = new PartitionEnds(client.topics(), Isolation.READ_COMMITTED)
                 .of(ClusterAccess.partitionsOf(client.topics().describe(topic))).stream()

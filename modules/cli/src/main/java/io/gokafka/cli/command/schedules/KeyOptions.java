@@ -6,7 +6,7 @@ import io.gokafka.common.text.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** How the keys on a command line are written. */
+/** The encoding of keys on the command line. */
 final class KeyOptions {
     @Parameter(names = "--base64", order = 10, description = "Treat KEY as Base64, for binary keys")
     private boolean isBase64;

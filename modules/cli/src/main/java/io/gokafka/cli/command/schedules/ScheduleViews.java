@@ -96,7 +96,7 @@ final class ScheduleViews {
                 page.hasMore());
     }
 
-    /** A key in a form that the user can type again. */
+    /** Formats a key so that the user can type it back in. */
     static String key(byte[] key) {
         return text(key).orElseGet(() -> Base64.getEncoder().encodeToString(key) + " (Base64)");
     }
@@ -107,7 +107,7 @@ final class ScheduleViews {
                 .orElseGet(() -> Map.of("keyBase64", Base64.getEncoder().encodeToString(key)));
     }
 
-    /** A binary number can be valid UTF-8, but no command line carries its zero bytes. */
+    /** A binary number can be valid UTF-8, but its zero bytes cannot be passed on a command line. */
     private static Optional<String> text(byte[] key) {
         return Texts.utf8(key).filter(text -> TerminalText.printable(text).equals(text));
     }

@@ -137,7 +137,7 @@ public final class SchedulesCancelCommand extends ClientCommand {
         }
     }
 
-    /** A closed output usually ends a command with success. Here, records would then wait unnoticed. */
+    /** A broken pipe normally counts as success, but here it would leave records scheduled unnoticed. */
     private RuntimeException unfinished(Invocation invocation, String topic, RuntimeException cause) {
         invocation
                 .err()

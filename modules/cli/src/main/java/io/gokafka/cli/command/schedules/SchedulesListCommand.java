@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class SchedulesListCommand extends ClientCommand {
     private static final int DEFAULT_LIMIT = 100;
 
-    /** The whole table is in memory, for the widths of its columns. */
+    /** The whole table is held in memory to compute its column widths. */
     private static final int MAX_LIMIT = 100_000;
 
     @Parameter(

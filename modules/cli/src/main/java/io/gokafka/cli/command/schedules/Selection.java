@@ -10,17 +10,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The waiting records whose keys have a prefix, and whose due times are in a range.
+ * The waiting records with a key prefix and a due time in a range.
  *
- * @param from the first due time, in milliseconds since 1970
- * @param until the first due time after the range
+ * @param from the earliest due time, in epoch milliseconds
+ * @param until the end of the range, exclusive
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Selection(byte[] prefix, long from, long until) {
-    /** Bounds the memory, and the time in which a producer can move a record that is chosen already. */
+    /** Bounds both memory and the window in which a producer can reschedule a record that is already selected. */
     private static final int PAGE_SIZE = 1000;
 
-    /** The keys by due time, a list for each page. A page is read only when the stream needs the page. */
+    /** The keys in order of due time, one list per page. Pages are fetched lazily. */
     Stream<List<byte[]>> pages(Schedules schedules, String topic) {
         Function<SchedulePage.Position, SchedulePage> read = position -> schedules.list(topic, position, PAGE_SIZE);
         return Stream.iterate(

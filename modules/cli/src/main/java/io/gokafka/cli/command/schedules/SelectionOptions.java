@@ -6,7 +6,7 @@ import io.gokafka.cli.error.CliException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that choose waiting records without naming each key. */
+/** The flags that select waiting records without listing their keys. */
 final class SelectionOptions {
     @Parameter(
             names = "--prefix",
@@ -28,7 +28,7 @@ final class SelectionOptions {
     @Parameter(names = "--all", order = 4, description = "Select all waiting records in the topic")
     private boolean all;
 
-    /** Empty when none of the flags is given. */
+    /** Empty if none of the flags is given. */
     Optional<Selection> selection(KeyOptions keys) {
         boolean isNarrowed = prefix != null || from != null || until != null;
         if (all && isNarrowed) {

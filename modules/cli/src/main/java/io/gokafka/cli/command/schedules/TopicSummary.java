@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A schedule topic in the list of all such topics.
+ * One row in the list of schedule topics.
  *
- * @param page empty when the topic could not be read; {@code problems} then has the cause
- * @param hasFailed whether that cause is another than a missing right
+ * @param page empty if the topic could not be read, in which case {@code problems} has the cause
+ * @param hasFailed whether that cause is anything other than a missing permission
  */
 record TopicSummary(String name, String target, Optional<SchedulePage> page, List<String> problems, boolean hasFailed) {
-    /** A topic that cannot be read does not hide the other topics. */
+    /** An unreadable topic does not hide the others. */
     static TopicSummary read(GokafkaClient client, Metadata.Topic topic) {
         String target = ScheduledRecords.targetOf(topic.configs()).orElseThrow();
         try {
@@ -35,7 +35,7 @@ record TopicSummary(String name, String target, Optional<SchedulePage> page, Lis
         }
     }
 
-    /** In milliseconds since 1970. */
+    /** In epoch milliseconds. */
     Optional<Long> nextDue() {
         return page.flatMap(found -> found.schedules().stream().findFirst()).map(ListSchedules.Schedule::deliverAt);
     }

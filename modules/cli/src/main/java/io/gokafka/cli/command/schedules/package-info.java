@@ -1,4 +1,4 @@
-/** The commands for the records that wait in schedule topics. */
+/** The {@code gokafka schedules} commands, for the records waiting in schedule topics. */
 @NullMarked
 package io.gokafka.cli.command.schedules;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** How a file is read as a schema. */
+/** The flags for reading a schema from a file. */
 final class SchemaFileOptions {
     private static final Set<String> BUILT_IN =
             Set.of(SchemaDefinition.AVRO, SchemaDefinition.PROTOBUF, SchemaDefinition.JSON);
@@ -56,14 +56,14 @@ final class SchemaFileOptions {
     }
 
     /**
-     * Runs a call that parses the schema, and reports a misspelled {@code --type} as a wrong command line. The command cannot check the type
-     * earlier, because a format's plugin may be installed only on the brokers.
+     * Runs a call that parses the schema, and reports a misspelled {@code --type} as a usage error. The type cannot be checked earlier,
+     * because a format's plugin may be installed only on the brokers.
      */
     static <T> T checkingType(SchemaDefinition schema, Supplier<T> call) {
         try {
             return call.get();
         } catch (RequestException | SchemaException.UnknownFormat e) {
-            // An unknown type has the same error code as an invalid text.
+            // An unknown type has the same error code as an invalid schema.
             String message = String.valueOf(e.getMessage());
             if (!BUILT_IN.contains(schema.type()) && message.startsWith("there is no schema type ")) {
                 throw CliException.usage("--type: " + message);

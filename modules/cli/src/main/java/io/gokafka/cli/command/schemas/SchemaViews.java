@@ -4,11 +4,11 @@ import io.gokafka.api.request.SchemaVersion;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The registry's values as text and as JSON. */
+/** Schema versions as text and JSON. */
 final class SchemaViews {
     private SchemaViews() {}
 
-    /** As the commands take it. */
+    /** The name in the form that commands accept. */
     static String name(SchemaVersion version) {
         return version.subject() + "@" + version.version();
     }

@@ -68,7 +68,7 @@ public final class SchemasCheckCommand extends ClientCommand {
         }
     }
 
-    /** A misspelt subject accepts every schema, so the user is told. */
+    /** A misspelled subject accepts any schema, so the user is told when it is new. */
     private static boolean isNew(Schemas schemas, String subject) {
         try {
             var _ = schemas.latest(subject);

@@ -88,7 +88,7 @@ public final class SchemasImportCommand extends ClientCommand {
         }
     }
 
-    /** The subjects stay closed after a failure, because a new schema could take an id that the import still needs. */
+    /** Subjects stay in import mode after a failure, because a new schema could take an ID that the import still needs. */
     private ImportReport run(RegistryImport copy, Invocation invocation) {
         try {
             return copy.run();

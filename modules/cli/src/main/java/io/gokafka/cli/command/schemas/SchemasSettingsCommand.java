@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
                 level](docs/guides/schemas.md#change-a-schema).
                 """)
 public final class SchemasSettingsCommand extends ClientCommand {
-    /** A flag's value, as a plain switch could not turn the setting off. */
+    /** An explicit value, because a switch could not turn the setting off. */
     enum Truth {
         TRUE,
         FALSE
@@ -78,7 +78,7 @@ public final class SchemasSettingsCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** A read-only mode refuses the other changes, so it ends before them and begins after them. */
+    /** Read-only mode rejects the other changes, so it is lifted before them and set after them. */
     private void change(Schemas schemas, String subject) {
         boolean locks = mode == SchemaMode.READONLY || mode == SchemaMode.READONLY_OVERRIDE;
         if (reset || (mode != null && !locks)) {

@@ -72,7 +72,7 @@ public final class SchemasShowCommand extends ClientCommand {
                         invocation.connector().schemaFormats(), found.schema().dependencies())
                 .displayText()
                 .stripTrailing();
-        // A file must get the schema unchanged, and a screen no control characters.
+        // A file must get the schema unchanged, but a terminal must not get control characters.
         invocation
                 .out()
                 .line(

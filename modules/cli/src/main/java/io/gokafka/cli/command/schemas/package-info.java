@@ -1,4 +1,4 @@
-/** The commands {@code gokafka schemas}, for the schema registry. */
+/** The {@code gokafka schemas} commands, for the schema registry. */
 @NullMarked
 package io.gokafka.cli.command.schemas;
 

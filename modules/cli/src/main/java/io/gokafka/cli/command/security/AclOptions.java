@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The flags that name resources and operations. Each operation counts for each resource that has it. */
+/** The flags that select resources and operations. Each operation applies to every resource that supports it. */
 final class AclOptions {
     @Parameter(
             names = "--topic",
@@ -96,7 +96,7 @@ final class AclOptions {
         return resources().isEmpty() && operations().isEmpty() && host.equals(Acl.ANY);
     }
 
-    /** The rules that allow what the flags say. */
+    /** The allow rules for the flags. */
     List<Acl> rules(String principal) {
         return rights().stream()
                 .map(right -> Acl.allow(Acl.ANY, right.operation(), right.type(), pattern(right))
@@ -113,7 +113,7 @@ final class AclOptions {
         return right.name();
     }
 
-    /** What the flags say; refuses a resource or an operation that would have no effect. */
+    /** The permissions that the flags select. Rejects a resource or operation that would have no effect. */
     List<Right> rights() {
         Set<Operation> operations = operations();
         if (resources().isEmpty() || operations.isEmpty()) {

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the commands of users and rules share. */
+/** Helpers for the user and ACL commands. */
 final class AclViews {
     private AclViews() {}
 
-    /** The only plain argument. Users of Kafka write {@code User:} before it. */
+    /** The only positional argument, which Kafka users may prefix with {@code User:}. */
     static String user(Invocation invocation) {
         String user = invocation.plain().last("USER");
         return user.replaceFirst("^" + Acl.USER, "");
     }
 
-    /** The only plain argument, which may also be {@code Group:NAME}. */
+    /** The only positional argument, which may also be {@code Group:NAME}. */
     static String principal(Invocation invocation) {
         return Principals.parse(invocation.plain().last("USER"));
     }
@@ -34,7 +34,7 @@ final class AclViews {
                 AclFilter.Patterns.ANY);
     }
 
-    /** A line for each rule, behind what was done with it. */
+    /** One line per rule, starting with what was done to it. */
     static String lines(String done, List<Acl> acls) {
         return acls.stream().map(acl -> done + ": " + acl).collect(Collectors.joining("\n"));
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Prints prefixes beside their limits. */
+/** Prints prefixes with their limits. */
 final class LimitViews {
     private LimitViews() {}
 
@@ -25,7 +25,7 @@ final class LimitViews {
         warn(prefixes, invocation);
     }
 
-    /** Names the topics that are beyond a limit. */
+    /** Warns about topics that exceed a limit. */
     static void warn(List<DescribePrefixLimits.Prefix> prefixes, Invocation invocation) {
         invocation.out().flush();
         prefixes.stream()

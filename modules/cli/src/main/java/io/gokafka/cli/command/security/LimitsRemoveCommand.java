@@ -22,7 +22,8 @@ public final class LimitsRemoveCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             boolean hadLimits = client.access().prefixLimits().stream()
                     .anyMatch(each -> each.prefix().equals(prefix));
-            // Also without limits in the list: a user who may not see the prefix must learn of the missing right.
+            // Send the request even if no limits are listed, so that a user who may not see the prefix gets the
+            // permission error.
             client.access()
                     .alterPrefixLimits(new AlterPrefixLimits(prefix, Map.of(), List.of(PrefixLimit.values()), false));
             if (!hadLimits) {

@@ -49,7 +49,7 @@ public final class QuotasListCommand extends ClientCommand {
                         .toList());
     }
 
-    /** The columns for the rarer quotas are shown when such a quota exists. */
+    /** The columns of rarely used quotas appear only if one is set. */
     private static Table table(Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
         boolean hasMore = quotas.values().stream()
                 .anyMatch(limits -> limits.containsKey(QuotaType.CONTROLLER_MUTATION_RATE)

@@ -91,7 +91,7 @@ public final class QuotasSetCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** An empty variable in a script must not limit everybody. */
+    /** An empty variable in a script must not throttle everyone. */
     private static Optional<String> name(@Nullable String typed) {
         if ("".equals(typed)) {
             throw CliException.usage(

@@ -7,7 +7,7 @@ import io.gokafka.cli.secure.SecureFolder;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** The flags of the {@code secure} commands that make a certificate. */
+/** The flags of the {@code secure} commands that issue a certificate. */
 final class SecureOptions {
     static final String OUT =
             "Directory for the cluster's certificates and configuration files (default ./" + SecureFolder.DEFAULT + ")";
@@ -15,7 +15,7 @@ final class SecureOptions {
     @Parameter(names = "--out", order = 10, placeholder = "DIR", description = OUT)
     private Path out = Path.of(SecureFolder.DEFAULT);
 
-    /** Apple's systems refuse server certificates that last longer than 825 days. */
+    /** Apple's systems reject server certificates that are valid for more than 825 days. */
     @Parameter(
             names = "--days",
             order = 11,
@@ -27,7 +27,7 @@ final class SecureOptions {
         return new SecureFolder(out);
     }
 
-    /** Only a warning: brokers and Java's clients accept a certificate of an expired CA, and may need that certificate at once. */
+    /** Only a warning, because brokers and Java clients accept a certificate from an expired CA, and it may be needed urgently. */
     void warnOfAuthority(Invocation invocation) {
         folder().authorityWarning(days(), Instant.now())
                 .ifPresent(why -> invocation.err().println("warning: " + why));

@@ -75,7 +75,7 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
         return ExitCode.OK;
     }
 
-    @SuppressWarnings("SystemConsoleNull") // since Java 25, a process without a terminal has no console again
+    @SuppressWarnings("SystemConsoleNull") // in Java 25, a process without a terminal has no console
     private String password(Terminal terminal) throws IOException {
         if (!file.equals("-")) {
             try (InputStream in = Files.newInputStream(Path.of(file))) {

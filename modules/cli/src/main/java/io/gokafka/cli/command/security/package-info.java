@@ -1,4 +1,4 @@
-/** The commands {@code gokafka secure}, {@code users}, {@code acls} and {@code quotas}. */
+/** The security commands: {@code gokafka secure}, {@code users}, {@code acls}, {@code quotas}, {@code limits} and {@code usage}. */
 @NullMarked
 package io.gokafka.cli.command.security;
 

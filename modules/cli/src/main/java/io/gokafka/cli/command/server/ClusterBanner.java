@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /**
  * What {@code gokafka cluster} prints once its brokers are ready.
  *
- * @param isPlaintext whether no security is configured, so that the gRPC ports are sure to serve Kafka clients too
+ * @param isPlaintext whether security is off, in which case the gRPC ports also serve Kafka clients
  */
 record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String scheme, boolean isPlaintext) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -58,7 +58,7 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
         out.flush();
     }
 
-    /** Each broker has its own token, and the other links are needed when the first broker is down. */
+    /** Each broker has its own token, and the other links are needed if the first broker is down. */
     private String consoles() {
         return nodes.stream()
                 .map(node -> scheme + node.http() + "/"
@@ -88,7 +88,9 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                         .collect(Collectors.joining());
     }
 
-    /** The members that this command has not started, and that are down. They may have joined during an earlier run. Empty if unknown. */
+    /**
+     * The members that are down and were not started by this command, such as those that joined during an earlier run. Empty if unknown.
+     */
     private Optional<List<String>> absentMembers(Optional<Path> login, Invocation invocation) {
         ConnectionOptions connection = new ConnectionOptions();
         login.ifPresent(connection::properties);
@@ -100,17 +102,17 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                     .filter(id -> nodes.stream().noneMatch(node -> node.id().equals(id)))
                     .toList());
         } catch (RuntimeException _) {
-            return Optional.empty(); // the brokers run all the same, for example with a login that this command lacks
+            return Optional.empty(); // the brokers are running anyway; this command may just lack their credentials
         }
     }
 
-    /** Every record has three replicas then, of which any two are enough. */
+    /** Suggests killing a broker, which is safe because each record has three replicas and any two suffice. */
     private static String trial(List<Long> pids) {
         return "  kill -9 " + pids.getFirst()
                 + "    # then rerun these commands: they fail over to the other brokers\n";
     }
 
-    /** Relative to here if that is shorter, and quoted if a shell would split it. */
+    /** Uses a relative path if that is shorter, and quotes it if a shell would split it. */
     private static String shown(Path launcher) {
         String here = Path.of("")
                 .toAbsolutePath()

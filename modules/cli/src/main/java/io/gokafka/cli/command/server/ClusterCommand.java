@@ -57,7 +57,7 @@ public final class ClusterCommand implements Command {
     private static final int MAX_BROKERS = 9;
     private static final int HTTP_PORT = 8080;
 
-    /** Confluent's 8081 is the second broker's HTTP port. */
+    /** Confluent's port, 8081, is the second broker's HTTP port. */
     private static final int REGISTRY_PORT = 18_081;
 
     @Parameter(names = "--brokers", order = 1, placeholder = "N", description = "Number of brokers, 1 to 9 (default 3)")
@@ -165,14 +165,20 @@ public final class ClusterCommand implements Command {
                 && terminal.variable("GOKAFKA_KAFKA_SECURITY").isEmpty();
     }
 
-    /** The file that the brokers would take by themselves, but for the machine's own, which is for one broker: then another is named. */
+    /**
+     * The configuration file to pass to the brokers. It replaces their default only if that is the machine-wide file, which is meant for a
+     * single broker.
+     */
     private static @Nullable Path trialConfig() {
         Installation installation = Installation.current();
         Optional<Path> file = installation.configFileForTrials();
         return file.equals(installation.configFile()) ? null : file.orElse(null);
     }
 
-    /** What the brokers are given in common, unchecked: they would refuse the address of a transport that they do not have. */
+    /**
+     * The settings that all brokers share, unvalidated. They are read here because a broker rejects the address of a transport that it does
+     * not have.
+     */
     private Settings common(Terminal terminal) {
         return ConfigLoader.load(
                         Optional.ofNullable(config),
@@ -181,7 +187,7 @@ public final class ClusterCommand implements Command {
                 .settings();
     }
 
-    /** {@code secure init} writes the administrator's login beside the brokers' file. */
+    /** {@code secure init} writes the administrator's credentials next to the brokers' file. */
     private Optional<Path> login(Terminal terminal, Settings common) {
         return Optional.ofNullable(config)
                 .map(file -> file.resolveSibling("client.properties"))
@@ -213,7 +219,7 @@ public final class ClusterCommand implements Command {
     /** An explicit port must be free. Without one, the first free ports are used, so that a busy default does not prevent the start. */
     private List<Node> withRegistry(List<Node> nodes, Settings common) {
         if (registryPort == null) {
-            // Clusters with different HTTP ports begin their search at different ports, as they may start at the same
+            // Clusters with different HTTP ports start searching at different ports, because they may start at the same
             // time.
             int wanted = REGISTRY_PORT + Math.floorMod(httpPort - HTTP_PORT, 1000);
             return common.values().containsKey("registry-addr") ? nodes : Ports.withFreeRegistry(nodes, wanted);
@@ -232,7 +238,7 @@ public final class ClusterCommand implements Command {
     }
 
     private List<String> further(Terminal terminal, Settings common) throws IOException {
-        NameValue.parse("--set", settings); // a mistake is told once, not by each broker
+        NameValue.parse("--set", settings); // reports an error once rather than once per broker
         List<String> arguments = new ArrayList<>();
         if (config != null) {
             arguments.addAll(List.of("--config", config.toString()));
@@ -241,7 +247,8 @@ public final class ClusterCommand implements Command {
             arguments.add("--debug");
         }
         if (!common.isSet(MonitoringKeys.CONSOLE) && common.get(SecurityKeys.MODE) == SecurityMode.OFF) {
-            arguments.addAll(List.of("--set", "console=loopback")); // the client ports on loopback allow as much
+            arguments.addAll(
+                    List.of("--set", "console=loopback")); // the client ports on loopback already allow as much
         }
         if (!common.values().containsKey("object-store")
                 && terminal.variable("GOKAFKA_OBJECT_STORE").isEmpty()

@@ -5,11 +5,11 @@ import io.gokafka.cli.error.CliException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the launcher is. */
+/** Locates the launcher script. */
 final class Launcher {
     private Launcher() {}
 
-    /** The launcher, for brokers in processes of their own. */
+    /** The script that starts brokers as child processes. */
     static Path find() {
         if (System.getProperty("os.name", "").startsWith("Windows")) {
             // Windows has no SIGTERM, and ending gokafka.cmd would leave its broker running.

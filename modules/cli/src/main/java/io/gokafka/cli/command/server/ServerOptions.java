@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A broker's settings. The common ones have a flag; all of them can be set by {@code --set}; values are checked by the broker. */
+/** A broker's settings. Common ones have their own flag, and {@code --set} sets any of them. The broker validates the values. */
 public final class ServerOptions {
     @Parameter(names = "--id", order = 1, placeholder = "NAME", description = "Broker name, unique within the cluster")
     private @Nullable String id;
@@ -80,17 +80,17 @@ public final class ServerOptions {
             description = "Any other setting; overrides the file and the environment; may be repeated")
     private List<String> settings = new ArrayList<>();
 
-    /** Joins this member's cluster. */
+    /** Adds a member whose cluster to join. */
     public void join(String address) {
         joinAddrs.add(0, address);
     }
 
-    /** All sources together; a flag goes over {@code --set}. */
+    /** Merges all sources. A flag overrides {@code --set}. */
     public LoadedConfig load(Terminal terminal) {
         return ConfigLoader.load(Optional.ofNullable(config), brokerEnvironment(terminal), overrides());
     }
 
-    /** The configuration file, for people. */
+    /** The configuration file's name, for messages. */
     String source() {
         return Optional.ofNullable(config)
                 .or(Installation.current()::configFile)
@@ -110,7 +110,7 @@ public final class ServerOptions {
         return overrides;
     }
 
-    /** The environment without the variables that are the command line's own: a broker refuses those that it does not know. */
+    /** The environment without the CLI's own variables, because a broker rejects unknown ones. */
     public static Map<String, String> brokerEnvironment(Terminal terminal) {
         Map<String, String> environment = new HashMap<>(terminal.environment());
         environment.remove(ConnectionOptions.VARIABLE);

@@ -1,4 +1,4 @@
-/** The commands that start brokers, {@code server}, {@code join} and {@code cluster}, and {@code plugins list}. */
+/** The commands that start brokers: {@code server}, {@code join} and {@code cluster}. */
 @NullMarked
 package io.gokafka.cli.command.server;
 

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the ids of brokers from arguments and flags. */
+/** Parses broker IDs from arguments and flags. */
 public final class BrokerIds {
     private BrokerIds() {}
 
-    /** The only plain argument: a broker's id. */
+    /** The only positional argument, as a broker ID. */
     public static BrokerId id(Invocation invocation) {
         String id = invocation.plain().last("ID");
         return named(id);
     }
 
-    /** The id that the user has typed. */
+    /** Parses one ID. */
     public static BrokerId named(String id) {
         try {
             return new BrokerId(id);
@@ -26,7 +26,7 @@ public final class BrokerIds {
         }
     }
 
-    /** The value of a flag: ids of brokers, with commas between. */
+    /** Parses a flag's comma-separated IDs. */
     public static List<BrokerId> ids(String flag, String text) {
         try {
             List<BrokerId> ids = Arrays.stream(text.split(",", -1))
@@ -42,7 +42,7 @@ public final class BrokerIds {
         }
     }
 
-    /** The only plain argument of a command, if there is one. */
+    /** The only positional argument, if there is one. */
     public static Optional<BrokerId> optionalId(Invocation invocation) {
         return invocation.plain().left() == 0 ? Optional.empty() : Optional.of(id(invocation));
     }

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The cluster that the flags, the environment and the contexts come to.
+ * The cluster selected by the flags, the environment and the contexts.
  *
- * @param properties the file with TLS and the login
+ * @param properties the file with the TLS settings and credentials
  */
 public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties, Optional<String> context) {
-    /** Takes the values of the three flags. Prints a warning when two sources name different clusters. */
+    /** Takes the values of the three flags. Warns if two sources name different clusters. */
     static ChosenCluster of(
             Terminal terminal, Optional<String> bootstrap, Optional<Path> config, Optional<String> context) {
         if (context.isPresent() && (bootstrap.isPresent() || config.isPresent())) {
@@ -70,7 +70,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
         return new ChosenCluster(addresses, Optional.of(file), Optional.of(name));
     }
 
-    /** Addresses that are not used may be invalid, as the placeholder of a template is. */
+    /** Overridden addresses may be invalid, such as a template's placeholder. */
     private static List<HostPort> overridden(Path file) {
         try {
             return ClientConfig.bootstrapServersOf(file);
@@ -91,7 +91,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
                         "warning: " + winner + " overrides " + loser + "; connecting to " + text(addresses)));
     }
 
-    /** Reads a list of addresses; a mistake names their source. */
+    /** Parses a list of addresses. An error names their source. */
     public static List<HostPort> addresses(String source, String text) {
         try {
             return ClientConfig.of(text).bootstrapServers();
@@ -100,7 +100,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
         }
     }
 
-    /** For people: {@code cluster shop at prod1:9092 (context prod)}. A cluster without a name shows its id. */
+    /** A label such as {@code cluster shop at prod1:9092 (context prod)}. A cluster without a name shows its ID. */
     String label(Metadata.Result cluster) {
         return "cluster " + (cluster.clusterName().isEmpty() ? cluster.clusterId() : cluster.clusterName()) + " at "
                 + text(addresses)

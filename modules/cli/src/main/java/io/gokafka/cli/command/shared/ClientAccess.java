@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the operations that the console has too, through a client. A timeout becomes a {@link RequestException}, as in a broker. */
+/** Runs the operations shared with the console through a client. A timeout becomes a {@link RequestException}, as it would in a broker. */
 public final class ClientAccess implements ClusterAccess {
     private static final Set<ErrorCode> DENIALS =
             Set.of(ErrorCode.TOPIC_DENIED, ErrorCode.GROUP_DENIED, ErrorCode.CLUSTER_DENIED);
@@ -44,7 +44,7 @@ public final class ClientAccess implements ClusterAccess {
         });
     }
 
-    /** For a dry run: {@link #validate} passes a missing right to {@code onDeniedChange}, in the caller's thread. */
+    /** For a dry run: {@link #validate} passes a permission error to {@code onDeniedChange}, on the caller's thread. */
     public ClientAccess(GokafkaClient client, Consumer<RequestException> onDeniedChange) {
         this(client, onDeniedChange, false);
     }
@@ -60,7 +60,7 @@ public final class ClientAccess implements ClusterAccess {
         return new ClientAccess(client, onDeniedChange, true);
     }
 
-    /** A dry run warns of a missing right to change, and goes on. */
+    /** In a dry run, a missing permission to make the change is only a warning. */
     public static ClientAccess of(GokafkaClient client, Invocation invocation, boolean isDryRun) {
         return isDryRun
                 ? new ClientAccess(
@@ -115,12 +115,12 @@ public final class ClientAccess implements ClusterAccess {
                 : client.ask(new CheckPrefixLimits(changes, topics)).violation();
     }
 
-    /** What new settings would delete now. */
+    /** The records that new settings would delete immediately. */
     public RecordLoss lossOf(List<DeletionRisk> risks) {
         return RecordLoss.of(this, risks, InstantSource.system().millis());
     }
 
-    /** The sizes need the right to describe the cluster. */
+    /** Sizes require permission to describe the cluster. */
     private Map<TopicPartition, Long> readSizes() {
         try {
             return client.brokers().list().stream()

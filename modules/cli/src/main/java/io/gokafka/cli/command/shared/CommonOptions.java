@@ -3,7 +3,7 @@ package io.gokafka.cli.command.shared;
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.args.CommonFlags;
 
-/** Flags of every command. */
+/** The flags that every command has. */
 public final class CommonOptions implements CommonFlags {
     @Parameter(names = "--debug", order = 100, description = "Show stack traces on failure (or set GOKAFKA_DEBUG=1)")
     private boolean debug;
@@ -14,12 +14,12 @@ public final class CommonOptions implements CommonFlags {
             description = "Show help for this command")
     private boolean help;
 
-    /** Whether failures are shown with stack traces. */
+    /** Whether to print stack traces. */
     public boolean debug() {
         return debug;
     }
 
-    /** Whether help is wanted instead of the command. */
+    /** Whether to print the help instead of running the command. */
     public boolean help() {
         return help;
     }

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks a person before records are deleted. A command without a terminal never asks. */
+/** Asks for confirmation before records are deleted. It never asks without a terminal. */
 public final class Confirmation {
-    /** Answers all questions, for a script that runs at a terminal. */
+    /** Confirms everything, for a script that runs at a terminal. */
     public static final String VARIABLE = "GOKAFKA_YES";
 
     private final ConnectionOptions connection;
@@ -35,13 +35,13 @@ public final class Confirmation {
             description = "Skip the confirmation prompt before deleting records (or set " + VARIABLE + "=1)")
     private boolean yes;
 
-    /** For the command that has these flags. */
+    /** Takes the command's other options. */
     public Confirmation(ConnectionOptions connection, OutputOptions output) {
         this.connection = connection;
         this.output = output;
     }
 
-    /** Whether there is a person to ask. Some CI systems give their jobs a terminal, and set {@code CI}. */
+    /** Whether there is someone to ask. Some CI systems give their jobs a terminal, but also set {@code CI}. */
     public boolean isWanted(Invocation invocation) {
         Terminal terminal = invocation.terminal();
         return !yes
@@ -52,7 +52,7 @@ public final class Confirmation {
                         .allMatch(value -> value.matches("0|false|no"));
     }
 
-    /** Asks about new settings if they would delete any of today's records. {@code changes} are shown before the question. */
+    /** Asks for confirmation if new settings would delete existing records. {@code changes} are shown before the question. */
     public void askIfLossy(
             Invocation invocation, GokafkaClient client, List<DeletionRisk> risks, List<String> changes) {
         if (!isWanted(invocation)) {
@@ -65,7 +65,10 @@ public final class Confirmation {
         }
     }
 
-    /** Throws {@link CliException} unless the answer is yes, and the topics are still those of the question. {@code deleted} is computed only when a person is asked. */
+    /**
+     * Throws {@link CliException} unless the user confirms and the topics have not been replaced in the meantime. {@code deleted} is
+     * computed only if the question is asked.
+     */
     public void ask(Invocation invocation, GokafkaClient client, Collection<String> topics, Supplier<String> deleted) {
         if (!isWanted(invocation)) {
             return;

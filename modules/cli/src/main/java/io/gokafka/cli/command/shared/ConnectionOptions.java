@@ -22,16 +22,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which cluster, and how long to try. */
+/** The flags that select the cluster and the timeout. */
 public final class ConnectionOptions implements CommonFlags {
-    /** The environment's word for which cluster. */
+    /** The environment variable that selects the cluster. */
     public static final String VARIABLE = "GOKAFKA_BOOTSTRAP_SERVER";
 
     public static final String CONFIG_VARIABLE = "GOKAFKA_COMMAND_CONFIG";
     private static final String USUAL_CONFIG = SecureFolder.DEFAULT + "/client.properties";
     static final String DEFAULT = "127.0.0.1:9092";
 
-    /** What an operation gets when a broker was found only at the end of the time. */
+    /** The timeout that remains if finding a broker used up almost all of it. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
     @Parameter(
@@ -78,12 +78,12 @@ public final class ConnectionOptions implements CommonFlags {
         return bootstrap != null || context != null;
     }
 
-    /** Sets the brokers, for a command that also takes them as its first plain argument. */
+    /** Sets the brokers, for a command that also accepts them as its first positional argument. */
     public void bootstrap(String addresses) {
         bootstrap = addresses;
     }
 
-    /** Sets the file with the login, for a command without these flags. */
+    /** Sets the credentials file, for a command that does not have these flags. */
     public void properties(Path file) {
         properties = file;
     }
@@ -92,12 +92,12 @@ public final class ConnectionOptions implements CommonFlags {
         return Optional.ofNullable(timeout);
     }
 
-    /** Opens a client, for operations that are tried for the usual time. */
+    /** Opens a client with the default timeout. */
     public GokafkaClient connect(Invocation invocation) {
         return connect(invocation, Duration.ofSeconds(15));
     }
 
-    /** Opens a client, for operations that are tried for some time unless the user wants another. */
+    /** Opens a client with this timeout, unless the user has set one. */
     public GokafkaClient connect(Invocation invocation, Duration usualTimeout) {
         Duration time = timeout().orElse(usualTimeout);
         ChosenCluster cluster = chosen(invocation);
@@ -113,7 +113,7 @@ public final class ConnectionOptions implements CommonFlags {
             config = secured(config, usualConfig());
         }
         connected = config;
-        // A time that the user has named is for all of it.
+        // An explicit timeout includes the time spent finding a broker.
         Duration left = timeout().isEmpty() ? time : time.minusNanos(System.nanoTime() - start);
         Duration operation = left.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : left;
         Duration attempt = config.requestTimeout().compareTo(operation) > 0 ? operation : config.requestTimeout();
@@ -127,14 +127,14 @@ public final class ConnectionOptions implements CommonFlags {
         return config.withSecurityOf(file);
     }
 
-    /** For secrets that go somewhere other than the brokers. */
+    /** For secrets that are sent somewhere other than the brokers. */
     public SecretOptions secrets() {
         return secrets;
     }
 
     /**
-     * To be called before a secret is sent through a client that {@link #connect} has opened. All brokers count, because the request may go to
-     * any of them, and they replicate it.
+     * Call this before sending a secret through a client from {@link #connect}. It checks all brokers, because the request may go to any of
+     * them and they replicate it.
      */
     public void checkMaySend(GokafkaClient client, String secret) {
         ClientConfig config = Objects.requireNonNull(connected);
@@ -183,12 +183,12 @@ public final class ConnectionOptions implements CommonFlags {
         return chosen;
     }
 
-    /** Names the cluster of a client that {@link #connect} has opened, for people. Asks the cluster. */
+    /** Queries the cluster of a client from {@link #connect}, and returns a label for messages. */
     public String label(Invocation invocation, GokafkaClient client) {
         return chosen(invocation).label(client.brokers().cluster());
     }
 
-    /** Whether a plain argument is meant as addresses of brokers: no topic's name has a colon. */
+    /** Whether a positional argument is a list of broker addresses. A topic name cannot contain a colon. */
     public static boolean areAddresses(String argument) {
         try {
             Arrays.stream(argument.split(",", -1)).map(String::strip).forEach(HostPort::parse);

@@ -6,22 +6,22 @@ import io.gokafka.cli.contact.Search;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 
-/** Opens clients; tests bring one that needs no network. */
+/** Opens clients. Tests supply one that needs no network. */
 @FunctionalInterface
 public interface Connector {
-    /** A client, which the caller closes. */
+    /** Opens a client, which the caller closes. */
     GokafkaClient connect(ClientConfig config);
 
     /**
-     * Returns when a broker answers at one of the addresses; by default, that is left to the client to find out.
+     * Returns once a broker responds at one of the addresses. By default, this is left to the client.
      *
-     * @throws io.gokafka.cli.error.CliException when there is none
+     * @throws io.gokafka.cli.error.CliException if none does
      */
     default Contact awaitBroker(Search search) throws InterruptedException {
         return new Contact(search.addresses(), false);
     }
 
-    /** The formats by which schemas are read; by default, those on the class path. */
+    /** The schema formats; by default, those on the class path. */
     default SchemaFormats schemaFormats() {
         return SchemaFormats.onClassPath();
     }

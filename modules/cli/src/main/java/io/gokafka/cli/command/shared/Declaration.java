@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a {@link Command}, together with JCommander's annotations on the command's fields. The help, the shells'
- * completions and {@code docs/reference/cli.md} are made from these annotations.
+ * Declares a {@link Command}, together with JCommander's annotations on its fields. The help, shell completion and {@code
+ * docs/reference/cli.md} are generated from these annotations.
  *
- * <p>The class gives the name: {@code TopicsDeleteRecordsCommand} is {@code topics delete-records}.
+ * <p>The name comes from the class: {@code TopicsDeleteRecordsCommand} is {@code topics delete-records}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,12 +22,12 @@ public @interface Declaration {
     /** What the command does: an imperative of up to 80 characters, in lower case and without a period. */
     String summary();
 
-    /** At least one line for a shell, the most usual line first. A line may end with a {@code # comment}. */
+    /** At least one example command line, with the most common first. A line may end with a {@code # comment}. */
     String[] examples();
 
     /**
-     * What the summary and the flags do not say. The text is Markdown with paragraphs, lists, indented blocks and
-     * links. A link names a page from the root of the repository, or another command as {@code #topics-alter}.
+     * What the summary and the flags do not cover, as Markdown with paragraphs, lists, indented blocks and links. A link is either a path
+     * from the repository's root or another command, such as {@code #topics-alter}.
      */
     String details() default "";
 }

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * What a command runs with.
  *
- * @param terminal standard streams and environment
- * @param plain its plain arguments
+ * @param terminal the standard streams and the environment
+ * @param plain the positional arguments
  * @param connector opens clients
- * @param stop tells it to end, on Ctrl-C
+ * @param stop signals Ctrl-C and SIGTERM
  * @param isIncomplete set by {@link #warnIncomplete}
  */
 public record Invocation(
@@ -24,8 +24,8 @@ public record Invocation(
     }
 
     /**
-     * Says what is missing or stale in the output. A script does not read warnings, so a command whose output {@link
-     * Command#isForScripts is for scripts} then exits with 1.
+     * Warns that the output is incomplete or stale. Scripts do not read warnings, so a command whose output {@link Command#isForScripts is
+     * for scripts} also exits with 1.
      */
     public void warnIncomplete(String text) {
         isIncomplete.set(true);

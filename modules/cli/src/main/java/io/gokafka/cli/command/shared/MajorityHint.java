@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains a command that timed out because the metadata has lost its majority. A broker waits longer for a leader than most commands wait for
- * the broker, so the failure itself often says only that no answer came.
+ * Explains a timeout that was caused by the metadata quorum losing its majority. A broker waits longer for a leader than most commands wait
+ * for the broker, so the error itself often says only that there was no response.
  *
- * <p>For one command line.
+ * <p>Each instance serves one command line.
  */
 public final class MajorityHint implements Connector {
     private static final String HELP = "'gokafka help storage recover'";
@@ -31,7 +31,7 @@ public final class MajorityHint implements Connector {
     private final Connector connector;
     private volatile @Nullable ClientConfig used;
 
-    /** Watches the clients that a connector opens. */
+    /** Wraps a connector to remember its client configuration. */
     public MajorityHint(Connector connector) {
         this.connector = connector;
     }
@@ -52,7 +52,7 @@ public final class MajorityHint implements Connector {
         return connector.schemaFormats();
     }
 
-    /** What to add to the message of a timeout. Asks the cluster for 2 s at most. */
+    /** The hint to add to a timeout's message. Queries the cluster for at most 2 s. */
     public Optional<String> after(String message) {
         ClientConfig config = used;
         if (config == null || message.contains(HELP)) {
@@ -70,7 +70,7 @@ public final class MajorityHint implements Connector {
         }
     }
 
-    /** Says which voters are missing, when the metadata has no leader and cannot elect one. Pure. */
+    /** Names the missing voters if the metadata quorum has no leader and cannot elect one. Pure. */
     public static Optional<String> of(Metadata.Result cluster) {
         List<BrokerId> voters = cluster.metadataVoters();
         List<BrokerId> down = cluster.brokers().stream()

@@ -9,7 +9,7 @@ import java.util.Map;
 public final class NameValue {
     private NameValue() {}
 
-    /** The pairs, in order; a later one of the same name goes over an earlier one. */
+    /** Returns the pairs in order. A later pair overrides an earlier one with the same name. */
     public static Map<String, String> parse(String flag, List<String> uses) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (String use : uses) {

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Warnings of changes that break the order of a queue's keys. Queues that the user may not see are left out, and no failed look-up fails a command. */
+/**
+ * Warnings about changes that break a queue's key order. Queues that the user may not see are skipped, and a failed lookup never fails the
+ * command.
+ */
 public record OrderWarnings(GokafkaClient client) {
-    /** One warning for each ordered queue of a topic that gets more partitions. */
+    /** One warning for each ordered queue on a topic that is getting more partitions. */
     public List<String> ofAddedPartitions(String topic) {
         return lookUp(() ->
                 ClusterAccess.each(groups(), group -> lookUp(() -> ofAddedPartitions(topic, group))).stream()
@@ -41,7 +44,7 @@ public record OrderWarnings(GokafkaClient client) {
                 : List.of();
     }
 
-    /** A warning if the queue whose dead letters are sent back is ordered. */
+    /** A warning if the redriven queue is ordered. */
     public List<String> ofRedrive(String group) {
         return lookUp(() -> QueueKeys.isOrdered(settingsOf(group))
                 ? List.of("queue " + TerminalText.printable(group)
@@ -49,7 +52,7 @@ public record OrderWarnings(GokafkaClient client) {
                 : List.of());
     }
 
-    /** The list of configured groups needs no coordinator, but a permission on the cluster. */
+    /** Listing the configured groups needs no coordinator, but requires a cluster permission. */
     private List<String> groups() {
         try {
             return client.ask(new ListConfiguredGroups()).groups();

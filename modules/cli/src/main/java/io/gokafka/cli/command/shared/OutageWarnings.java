@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says on standard error what is missing or old in the output of a command that shows something. See {@link Invocation#warnIncomplete}.
- * A command opens this resource after its client, so that the brokers which have answered are checked at the command's end.
+ * Warns on standard error that a read-only command's output is incomplete or stale; see {@link Invocation#warnIncomplete}. Open this
+ * resource after the client, so that the brokers that responded are checked when the command ends.
  */
 public record OutageWarnings(Invocation invocation, GokafkaClient client) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -36,7 +36,7 @@ public record OutageWarnings(Invocation invocation, GokafkaClient client) implem
                         .map(each -> new TopicPartition(each.topic(), each.partition())));
     }
 
-    /** A broker answers from its own copy of the metadata, also while the broker is cut off. */
+    /** A broker responds from its own copy of the metadata, even while it is partitioned from the others. */
     @Override
     public void close() {
         client.brokers().views(TIMEOUT).entrySet().stream()

@@ -9,9 +9,9 @@ import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** For whom output is written. */
+/** The {@code --output} flag. */
 public final class OutputOptions implements CommonFlags {
-    /** For whom. */
+    /** The output format. */
     enum Form {
         TEXT,
         JSON
@@ -42,12 +42,12 @@ public final class OutputOptions implements CommonFlags {
         out.line(isJson() ? Json.of(view.get()) : TerminalText.printableLines(text));
     }
 
-    /** Shows one item. */
+    /** Prints one item. */
     public interface Action<T> {
         void show(T item) throws InterruptedException;
     }
 
-    /** Runs an action that shows one document for each item. The JSON documents of several items form an array. */
+    /** Runs an action that prints one document per item. Several JSON documents are wrapped in an array. */
     public <T> void each(Output out, List<T> items, Action<T> action) throws InterruptedException {
         boolean isArray = isJson() && items.size() > 1;
         for (int i = 0; i < items.size(); i++) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Finds how far a partition can be read, and whether an open transaction hides the rest. Blocks. */
+/** Finds how far a partition can be read, and whether an open transaction hides the rest. Its methods block. */
 public record PartitionEnds(Topics topics, Isolation isolation) {
     /** Transactions on a busy topic commit several times a second, and are not worth a warning. */
     private static final Duration COMMIT_WAIT = Duration.ofSeconds(2);
@@ -26,7 +26,7 @@ public record PartitionEnds(Topics topics, Isolation isolation) {
     /**
      * The end of a partition at one moment.
      *
-     * @param readable below {@code highWatermark} if a transaction that is still open begins there
+     * @param readable below {@code highWatermark} if an open transaction starts there
      */
     public record End(TopicPartition partition, long readable, long highWatermark) {
         public boolean isBlocked() {
@@ -38,7 +38,7 @@ public record PartitionEnds(Topics topics, Isolation isolation) {
         }
     }
 
-    /** The current ends. Gives the transactions that are open now a moment to finish. */
+    /** The current ends, after giving open transactions a moment to finish. */
     public List<End> of(Collection<TopicPartition> partitions) {
         List<End> ends = ClusterAccess.each(partitions, this::now);
         Deadline deadline = Deadline.in(COMMIT_WAIT);
@@ -74,7 +74,7 @@ public record PartitionEnds(Topics topics, Isolation isolation) {
                     blocked.forEach(end -> reported.put(end.partition(), end.readable()));
                     explain(blocked).ifPresent(warning);
                 } catch (RuntimeException _) {
-                    // An outage, which the consumer reports, or the command has closed its client.
+                    // Either an outage, which the consumer reports, or the command has closed its client.
                 }
                 Thread.sleep(WATCH_INTERVAL);
             }
@@ -83,7 +83,7 @@ public record PartitionEnds(Topics topics, Isolation isolation) {
         }
     }
 
-    /** The warning for some blocked partitions; empty if there are none. */
+    /** The warning about blocked partitions; empty if there are none. */
     public static Optional<String> explain(List<End> blocked) {
         return blocked.stream()
                 .findFirst()

@@ -17,7 +17,7 @@ import io.gokafka.common.text.TerminalText;
 import java.util.Map;
 import java.util.Optional;
 
-/** Opens clients that speak gRPC, by the plugin of that name; it is looked for only when a command connects. */
+/** Opens gRPC clients. The transport plugin is looked up only when a command connects. */
 public final class PluginConnector implements Connector {
     private static final String TRANSPORT = "grpc";
 
@@ -38,7 +38,7 @@ public final class PluginConnector implements Connector {
         return configured().schemaFormats();
     }
 
-    /** Most commands need only the installation's own transport, and so do not read a broker's configuration. */
+    /** Most commands need only the installation's own transport, so they skip reading a broker's configuration. */
     private ClientTransportProvider transport() {
         try {
             return plugins(Settings.defaults()).clientTransport(TRANSPORT);
@@ -47,7 +47,7 @@ public final class PluginConnector implements Connector {
         }
     }
 
-    /** The configuration is a broker's, so a fault in the configuration must not stop a client. */
+    /** This is a broker's configuration, so an error in it must not stop a client. */
     private Plugins configured() {
         try {
             return plugins(ConfigLoader.load(Optional.empty(), terminal.environment(), Map.of())

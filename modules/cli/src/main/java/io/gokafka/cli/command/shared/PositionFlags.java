@@ -6,11 +6,11 @@ import io.gokafka.cli.text.StartPosition;
 import java.time.Clock;
 import java.time.ZoneId;
 
-/** Flags whose value is a place in a partition. */
+/** Flags whose value is a position in a partition. */
 public final class PositionFlags {
     private PositionFlags() {}
 
-    /** A time without a zone is local time, as in the console. Throws {@link CliException}. */
+    /** A time without a zone is local, as in the console. Throws {@link CliException} if the value is invalid. */
     public static StartPosition parse(Invocation invocation, String flag, String text) {
         try {
             StartPosition position = StartPosition.parse(text, Clock.system(ZoneId.systemDefault()));

@@ -20,7 +20,7 @@ public final class SecretOptions implements CommonFlags {
             description = "Allow sending passwords, tokens and keys to other machines without TLS")
     private boolean allowsCleartext;
 
-    /** For a secret that is about to be sent to some addresses without TLS. {@code remedy} says how to encrypt it. */
+    /** Checks a secret that is about to be sent to these addresses without TLS. {@code remedy} explains how to encrypt it. */
     public void checkCleartext(String secret, Collection<HostPort> addresses, String remedy) {
         if (allowsCleartext) {
             return;
@@ -31,10 +31,10 @@ public final class SecretOptions implements CommonFlags {
         });
     }
 
-    /** For a secret that is about to be sent to a URL. An invalid URL is left for its user to reject. */
+    /** Checks a secret that is about to be sent to a URL. An invalid URL is left for the caller to reject. */
     public void checkUrl(String secret, String text) {
         try {
-            URL url = URI.create(text.strip()).toURL(); // unlike URI, URL finds a host with an underscore
+            URL url = URI.create(text.strip()).toURL(); // unlike URI, URL accepts a host with an underscore
             if (url.getProtocol().equals("http")) {
                 String host = url.getHost().replaceAll("^\\[|]$", "");
                 int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();

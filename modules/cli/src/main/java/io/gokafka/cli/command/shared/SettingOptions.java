@@ -26,7 +26,7 @@ public final class SettingOptions {
             description = "Setting to reset to its default; may be repeated")
     private List<String> deleted = new ArrayList<>();
 
-    /** At least one change. */
+    /** The changes, of which there must be at least one. */
     public List<Change> changes() {
         List<Change> changes = changesIfAny();
         if (changes.isEmpty()) {
@@ -35,7 +35,7 @@ public final class SettingOptions {
         return changes;
     }
 
-    /** The changes, for a command that has other flags too. */
+    /** The changes, for a command that can also run without any. */
     public List<Change> changesIfAny() {
         List<Change> changes = new ArrayList<>();
         NameValue.parse("--config", configs)
@@ -44,18 +44,18 @@ public final class SettingOptions {
         return changes;
     }
 
-    /** Warns of values that probably lack their unit. */
+    /** Warns about values that are probably missing their unit. */
     public void warnOfSlips(Invocation invocation) {
         warnOfSlips(NameValue.parse("--config", configs), invocation);
     }
 
-    /** The same for any settings of a topic. */
+    /** The same check for a topic's settings. */
     public static void warnOfSlips(Map<String, String> settings, Invocation invocation) {
         settings.forEach((name, value) -> SettingValues.doubt(name, value)
                 .ifPresent(doubt -> invocation.err().println("warning: " + doubt)));
     }
 
-    /** The settings that go back to their defaults. */
+    /** The settings to reset to their defaults. */
     public List<String> deleted() {
         return List.copyOf(deleted);
     }

@@ -17,7 +17,7 @@ public final class SettingViews {
         return setting.source().name().toLowerCase(Locale.ROOT);
     }
 
-    /** Those that somebody has set, on one line. */
+    /** The settings that have been changed, on one line. */
     public static String changed(List<DescribeConfig.Entry> settings) {
         String changed = settings.stream()
                 .filter(s -> s.source() != DescribeConfig.Source.DEFAULT)

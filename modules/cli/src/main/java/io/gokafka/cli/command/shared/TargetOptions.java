@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Which topic and partition, by flags or as {@code [BOOTSTRAP] TOPIC [PARTITION]}. */
+/** Selects a topic and partition, by flags or as {@code [BOOTSTRAP] TOPIC [PARTITION]}. */
 public final class TargetOptions {
     @Parameter(
             names = "--topic",
@@ -28,17 +28,17 @@ public final class TargetOptions {
     private @Nullable Integer partitionFlag;
 
     /**
-     * Where to write to or read from.
+     * Where to write or read.
      *
-     * @param topic a name that is allowed
-     * @param partition the partition, if one was chosen
-     * @param doubt for people: what was taken for something that it may not be meant as, and how to write it then
+     * @param topic a valid name
+     * @param partition the partition, if one was specified
+     * @param doubt a note about an argument that may have been misinterpreted, and how to write it instead
      */
     public record Target(String topic, OptionalInt partition, Optional<String> doubt) {}
 
     /**
-     * Takes what it needs of the plain arguments. The first is an address if it looks like one and no flag gives another; a number
-     * after the topic is the partition, unless the topic was given by a flag.
+     * Consumes the positional arguments that it needs. The first is an address if it looks like one and no flag gives another. A number
+     * after the topic is the partition, unless a flag gave the topic.
      */
     public Target resolve(ConnectionOptions connection, Plain plain) {
         Optional<String> address = plain.peek().filter(word -> !connection.isBootstrapSet() && isAddress(word));
@@ -64,12 +64,12 @@ public final class TargetOptions {
                                 + " produce --topic " + topic + " " + word));
     }
 
-    /** No time or ratio, as 12:30, which nobody means as the address of a broker. */
+    /** Excludes a time or ratio such as 12:30, which nobody means as a broker address. */
     private static boolean isAddress(String word) {
         return ConnectionOptions.areAddresses(word) && !word.matches("[0-9]+:[0-9]+");
     }
 
-    /** What is meant as an address must not become a topic. */
+    /** A mistyped address must not become a topic name. */
     private static void checkNoAddress(Plain plain) {
         String first = plain.peek().orElse("");
         if (first.contains("://")) {
@@ -85,14 +85,14 @@ public final class TargetOptions {
         }
     }
 
-    /** For people: that there is no such partition, and which there are. */
+    /** The message for a missing partition, which lists the existing ones. */
     public static String noPartition(Metadata.Topic topic, int partition) {
         int count = topic.partitions().size();
         return "partition " + partition + " does not exist; topic '" + topic.name() + "' has "
                 + (count == 1 ? "only partition 0" : "partitions 0 to " + (count - 1));
     }
 
-    /** A topic's name, which must be allowed: what no topic can be called need not be asked of a cluster. */
+    /** Validates a topic name locally, so that an impossible name needs no request. */
     public static String checkedTopic(String name) {
         TopicNames.problem(name).ifPresent(problem -> {
             throw CliException.usage(problem);

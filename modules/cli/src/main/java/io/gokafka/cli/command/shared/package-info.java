@@ -1,4 +1,4 @@
-/** What the commands of all nouns share: the contract of a command, the connection to a cluster, and common flags and views. */
+/** What all commands share: the command contract, the connection to a cluster, and common flags and views. */
 @NullMarked
 package io.gokafka.cli.command.shared;
 

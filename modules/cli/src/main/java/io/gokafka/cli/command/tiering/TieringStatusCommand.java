@@ -49,7 +49,7 @@ public final class TieringStatusCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Brokers leave out the partitions whose leader does not respond. */
+    /** Brokers omit partitions whose leader does not respond. */
     private Stream<TopicPartition> omitted(GokafkaClient client, DescribeTiering.Result state) {
         Set<TopicPartition> shown = state.partitions().stream()
                 .map(each -> new TopicPartition(each.topic(), each.partition()))

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class TieringViews {
     private TieringViews() {}
 
-    /** One row for each partition. */
+    /** One row per partition. */
     public static Table table(List<DescribeTiering.Partition> partitions) {
         Table table = Table.of(
                 "TOPIC",
@@ -68,7 +68,7 @@ public final class TieringViews {
                 topic.configs().getOrDefault("remote.storage.enable", "").strip());
     }
 
-    /** A line for each problem of a partition, and for each other thing that needs attention. */
+    /** One line for each partition's problem, and for anything else that needs attention. */
     public static List<String> warnings(DescribeTiering.Result state) {
         List<DescribeTiering.Partition> failing = state.partitions().stream()
                 .filter(each -> !each.problem().isEmpty())

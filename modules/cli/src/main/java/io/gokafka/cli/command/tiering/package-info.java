@@ -1,4 +1,4 @@
-/** The commands {@code gokafka tiering}. */
+/** The {@code gokafka tiering} commands. */
 @NullMarked
 package io.gokafka.cli.command.tiering;
 

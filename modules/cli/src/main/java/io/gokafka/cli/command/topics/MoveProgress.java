@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Shows how far moves of partitions are, from a thread of its own, until it is closed. */
+/** Shows the progress of reassignments from a background thread, until it is closed. */
 public final class MoveProgress implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(1);
 
@@ -22,7 +22,7 @@ public final class MoveProgress implements AutoCloseable {
     private final Predicate<TopicPartition> counts;
     private final Progress progress;
 
-    /** With the moves that are complete, so that the bar does not jump back. */
+    /** Includes finished reassignments, so that the bar does not jump back. */
     private final Map<TopicPartition, Long> totals = new HashMap<>();
 
     private boolean closed;
@@ -44,7 +44,7 @@ public final class MoveProgress implements AutoCloseable {
                     .filter(move -> counts.test(move.partition()))
                     .toList()));
         } catch (InterruptedException | RequestException | OperationTimeoutException _) {
-            close(); // the client is closed, or the brokers tell no progress: the command itself reports what matters
+            close(); // the client was closed or the status is unavailable; the command reports what matters
         }
     }
 
@@ -62,7 +62,7 @@ public final class MoveProgress implements AutoCloseable {
         return !closed;
     }
 
-    /** Whether the bytes that are left to copy have become fewer since this was last asked. */
+    /** Whether the remaining bytes have decreased since the last call. */
     public synchronized boolean takeAdvance() {
         boolean advanced = hasAdvanced;
         hasAdvanced = false;

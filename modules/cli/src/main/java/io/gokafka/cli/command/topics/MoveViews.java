@@ -8,11 +8,11 @@ import io.gokafka.cli.text.Table;
 import java.time.Duration;
 import java.util.List;
 
-/** Moves of partitions as text and JSON. */
+/** Reassignments as text and JSON. */
 public final class MoveViews {
     private MoveViews() {}
 
-    /** One sentence about all moves in progress. */
+    /** A sentence that summarizes all reassignments in progress. */
     public static String summary(DescribeStatus.Result status) {
         long total =
                 status.moves().stream().mapToLong(DescribeStatus.Move::total).sum();
@@ -27,7 +27,7 @@ public final class MoveViews {
         return Amounts.bytes(move.copied()) + " of " + Amounts.bytes(move.total());
     }
 
-    /** Empty without an estimate. */
+    /** Empty if there is no estimate. */
     public static String timeLeft(DescribeStatus.Move move) {
         return move.secondsLeft().isEmpty()
                 ? ""

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@code --wait} of the commands that begin moves. */
+/** Implements {@code --wait} for the commands that start reassignments. */
 final class MoveWait {
     private static final Duration EVERY = Duration.ofMillis(500);
 
     private MoveWait() {}
 
-    /** Shows the progress until none of some partitions is being moved. */
+    /** Shows progress until none of these partitions is being reassigned. */
     static void untilEnded(GokafkaClient client, Terminal terminal, Predicate<TopicPartition> counts)
             throws InterruptedException {
         try (MoveProgress _ = new MoveProgress(client, terminal, counts)) {
@@ -31,7 +31,7 @@ final class MoveWait {
         }
     }
 
-    /** Fails unless the partitions are on the brokers that they were moved to. */
+    /** Fails unless the partitions are on their target brokers. */
     static void checkArrived(GokafkaClient client, Map<TopicPartition, List<BrokerId>> targets) {
         Map<TopicPartition, List<BrokerId>> present = new HashMap<>();
         for (String topic :

@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until the partitions of a topic that was just created have leaders, and can be used: thousands take minutes. */
+/** Waits until a new topic's partitions have leaders, which can take minutes for thousands of them. */
 final class NewTopic {
-    /** Without a time of the user's, this long without a further leader is enough: brokers may be down. */
+    /** Without an explicit timeout, gives up after this long without a new leader, because brokers may be down. */
     private static final Duration STANDSTILL = Duration.ofSeconds(15);
 
     private static final Duration QUIET = Duration.ofSeconds(1);
@@ -27,9 +27,9 @@ final class NewTopic {
     private final Optional<Deadline> deadline;
 
     /**
-     * For one topic, whose creation begins now.
+     * Starts the clock for a topic that is about to be created.
      *
-     * @param timeout how long the user wants to wait for all of it, if he has said so
+     * @param timeout the user's timeout for the whole operation, if any
      */
     NewTopic(GokafkaClient client, PrintStream err, Optional<Duration> timeout) {
         this.client = client;
@@ -37,12 +37,12 @@ final class NewTopic {
         deadline = timeout.map(Deadline::in);
     }
 
-    /** How many partitions have no leader. */
+    /** The number of partitions without a leader. */
     static long withoutLeader(Metadata.Topic topic) {
         return topic.partitions().stream().filter(p -> p.leader().isEmpty()).count();
     }
 
-    /** The topic as it is when all its partitions have leaders, or the time is up. */
+    /** Returns the topic once all its partitions have leaders, or the time is up. */
     Metadata.Topic await(Metadata.Topic created) throws InterruptedException {
         Metadata.Topic topic = created;
         long missing = withoutLeader(topic);
@@ -70,7 +70,7 @@ final class NewTopic {
         return topic;
     }
 
-    /** The topic is there, whatever becomes of the question. */
+    /** The topic exists even if describing it fails. */
     private Metadata.Topic described(Metadata.Topic last) {
         try {
             return client.topics().describe(last.name());

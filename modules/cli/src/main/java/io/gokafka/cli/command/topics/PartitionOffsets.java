@@ -19,16 +19,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks for the offsets of a topic's partitions: many at a time, which the transport puts together. */
+/** Fetches the offsets of a topic's partitions concurrently, so that the transport can batch the requests. */
 final class PartitionOffsets {
     private static final int AT_ONCE = 4000;
 
     private PartitionOffsets() {}
 
     /**
-     * The offsets in the order of the partitions; unknown where there is no leader, or no answer within the time for all of them.
+     * The offsets in partition order. They are unknown for a partition that has no leader or does not respond in time.
      *
-     * @param atMost how long to wait for all together
+     * @param atMost the total time to wait
      */
     static List<TopicViews.Offsets> of(Topics topics, Metadata.Topic topic, Duration atMost) {
         Deadline deadline = Deadline.in(atMost);
@@ -61,7 +61,7 @@ final class PartitionOffsets {
         }
     }
 
-    /** The rest of the description is worth having without them. */
+    /** The rest of the description is still useful without the offsets. */
     private static TopicViews.Offsets of(Topics topics, String topic, Metadata.Partition partition) {
         if (partition.leader().isEmpty()) {
             return TopicViews.Offsets.UNKNOWN;

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the commands for topics say about schedule topics and their targets. */
+/** The notes that topic commands print about schedule topics and their targets. */
 final class ScheduleNotes {
     private ScheduleNotes() {}
 
-    /** Warns when the settings name a target that does not exist. */
+    /** Warns if the settings name a target that does not exist. */
     static void warnOfMissingTarget(Invocation invocation, GokafkaClient client, Map<String, String> settings) {
         ScheduledRecords.targetOf(settings)
                 .filter(target -> client.ask(new Metadata(List.of(target), false, false))
@@ -28,7 +28,7 @@ final class ScheduleNotes {
                                 + target));
     }
 
-    /** What the deletion of a topic does to scheduled records, in brackets; empty text for most topics. */
+    /** A parenthesized note on how deleting a topic affects scheduled records; empty for most topics. */
     static String ofDeletion(GokafkaClient client, Metadata.Topic topic, List<Metadata.Topic> all) {
         if (ScheduledRecords.targetOf(topic.configs()).isPresent()) {
             return " (" + waiting(client, topic.name()) + " will never be delivered)";

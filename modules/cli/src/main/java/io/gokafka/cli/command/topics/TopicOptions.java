@@ -11,17 +11,20 @@ import java.util.List;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/** What the commands about one topic have in common. */
+/** Argument parsing that the topic commands share. */
 final class TopicOptions {
     private TopicOptions() {}
 
-    /** The only plain argument: a topic's name. */
+    /** The only positional argument, as a topic name. */
     static String name(Invocation invocation) {
         String name = invocation.plain().last("NAME");
         return TargetOptions.checkedTopic(name);
     }
 
-    /** All plain arguments: one name or more. After a name, an address or a small number is more likely the value of a forgotten flag. */
+    /**
+     * All positional arguments, as one or more topic names. An address or small number after a name is more likely the value of a forgotten
+     * flag.
+     */
     static List<String> names(Invocation invocation) {
         Plain plain = invocation.plain();
         SequencedSet<String> names = new LinkedHashSet<>(List.of(plain.required("NAME")));
@@ -35,7 +38,7 @@ final class TopicOptions {
         return names.stream().map(TargetOptions::checkedTopic).toList();
     }
 
-    /** The only plain argument and a flag: a topic's name and one of its partitions. */
+    /** The topic from the only positional argument, with the partition from a flag. */
     static TopicPartition partition(Invocation invocation, @Nullable Integer partition) {
         String name = name(invocation);
         if (partition == null) {

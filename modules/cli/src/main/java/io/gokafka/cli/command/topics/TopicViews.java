@@ -11,28 +11,28 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Topics as tables and JSON. */
+/** Topics as text. */
 public final class TopicViews {
     private TopicViews() {}
 
     /**
-     * What of a partition must be asked for one by one; empty while it has no leader.
+     * A partition's offsets, which take a request each. Empty while it has no leader.
      *
-     * @param first the first offset that there is
-     * @param end the offset after the last record
+     * @param first the log start offset
+     * @param end the log end offset
      */
     record Offsets(OptionalLong first, OptionalLong end) {
         static final Offsets UNKNOWN = new Offsets(OptionalLong.empty(), OptionalLong.empty());
     }
 
     /**
-     * A topic with all that is asked for to describe it.
+     * Everything that {@code topics describe} shows.
      *
      * @param topic the topic
-     * @param offsets those of its partitions, in their order
+     * @param offsets in partition order
      * @param settings all its settings
-     * @param moves where its partitions are on the way to, by partition
-     * @param tiering without partitions unless the topic is tiered
+     * @param moves the reassignments in progress, by partition
+     * @param tiering has no partitions unless the topic is tiered
      */
     record Whole(
             Metadata.Topic topic,
@@ -40,7 +40,7 @@ public final class TopicViews {
             List<DescribeConfig.Entry> settings,
             Map<Integer, Reassignment> moves,
             DescribeTiering.Result tiering) {
-        /** Who is on the way in and out of a partition, as {@code +node3 -node1}. */
+        /** The replicas being added to and removed from a partition, such as {@code +node3 -node1}. */
         String moving(int partition) {
             Reassignment move = moves.get(partition);
             return move == null
@@ -62,7 +62,7 @@ public final class TopicViews {
         return table;
     }
 
-    /** The replication factor, as {@code 3}, {@code 1 to 3 (uneven)} or {@code 1 (grows to 3 as brokers join)}. */
+    /** The replication factor, such as {@code 3}, {@code 1 to 3 (uneven)} or {@code 1 (grows to 3 as brokers join)}. */
     public static String factor(Metadata.Topic topic) {
         if (topic.lowestFactor() > 0) {
             return topic.lowestFactor() + " to " + topic.replicationFactor() + " (uneven)";

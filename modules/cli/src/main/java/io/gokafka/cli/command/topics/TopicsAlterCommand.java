@@ -127,7 +127,7 @@ public final class TopicsAlterCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Without {@code checksAll}, the settings change although the partitions cannot. Scripts that run twice rely on that. */
+    /** Without {@code checksAll}, the settings change even if the partition count cannot. Scripts that are rerun rely on that. */
     private Plan plan(
             Invocation invocation, GokafkaClient client, String name, List<Change> changes, boolean checksAll) {
         checkDeleted(client.topics(), name);
@@ -161,7 +161,7 @@ public final class TopicsAlterCommand extends ClientCommand {
         return new Plan(name, preview, lines);
     }
 
-    /** A script's change does not depend on the old values, which an ACL may hide, and which a broker may lack just after the topic's creation. */
+    /** A script's change does not depend on the old values, which an ACL may hide and a broker may not have yet for a new topic. */
     private static SettingsPreview preview(ClientAccess cluster, String name, List<Change> changes, boolean isNeeded) {
         try {
             return SettingsPreview.ofTopic(cluster, name, changes);
@@ -236,7 +236,7 @@ public final class TopicsAlterCommand extends ClientCommand {
         return changes;
     }
 
-    /** Brokers take back what they do not have without a word, for the tools of others. */
+    /** For the sake of other tools, brokers silently accept the deletion of a setting that is not set. */
     private void checkDeleted(Topics topics, String name) {
         if (settings.deleted().isEmpty()) {
             return;
@@ -259,9 +259,9 @@ public final class TopicsAlterCommand extends ClientCommand {
     }
 
     /**
-     * The changes are made one after the other, so an error must say which changes were already made.
+     * Changes are made one at a time, so an error must say which were already made.
      *
-     * @param doneBefore is added to the message of a failure
+     * @param doneBefore appended to the error message
      */
     private static void step(Runnable change, String doneBefore) {
         try {

@@ -129,7 +129,7 @@ public final class TopicsCreateCommand extends ClientCommand {
         }
     }
 
-    /** The new topic; empty when there is one of the name, and that is as good. */
+    /** Returns the new topic, or nothing if it already exists and the user allows that. */
     private Optional<Metadata.Topic> create(
             GokafkaClient client, String name, List<List<BrokerId>> places, Map<String, String> settings) {
         try {
@@ -146,7 +146,7 @@ public final class TopicsCreateCommand extends ClientCommand {
         }
     }
 
-    /** To the broker, 0 says that nobody has chosen. */
+    /** The broker treats 0 as unspecified. */
     private static int orDefault(@Nullable Integer number) {
         return number == null ? 0 : number;
     }

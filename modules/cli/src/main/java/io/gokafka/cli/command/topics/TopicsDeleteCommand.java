@@ -55,7 +55,7 @@ public final class TopicsDeleteCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** The topics that exist. A wrong name or a protected topic stops the command before its first deletion. */
+    /** Returns the topics that exist. A wrong name or a protected topic stops the command before it deletes anything. */
     private Set<String> checked(Invocation invocation, GokafkaClient client, List<String> names) {
         Map<String, Metadata.Topic> topics = new LinkedHashMap<>();
         names.forEach(

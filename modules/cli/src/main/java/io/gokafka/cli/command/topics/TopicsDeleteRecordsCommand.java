@@ -61,7 +61,7 @@ public final class TopicsDeleteRecordsCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Returns the offset that was asked about, so that records which arrive during the question stay. */
+    /** Returns the offset that the user confirmed, so that records arriving during the prompt are kept. */
     private long confirmed(Invocation invocation, GokafkaClient client, TopicPartition where, long offset) {
         ClientAccess cluster = new ClientAccess(client);
         Metadata.Topic topic = cluster.topic(where.topic());

@@ -98,7 +98,7 @@ public final class TopicsDescribeCommand extends ClientCommand {
                 : new DescribeTiering.Result(List.of(), List.of());
     }
 
-    /** Only the metadata's leader lists moves, and operators need the rest of the description most during an outage. */
+    /** Only the metadata leader lists reassignments, and the rest of the description matters most during an outage. */
     private static Map<Integer, Reassignment> moves(Invocation invocation, GokafkaClient client, String topic) {
         Metadata.Result cluster = client.brokers().cluster();
         if (cluster.metadataLeader().isEmpty()) {
@@ -130,7 +130,7 @@ public final class TopicsDescribeCommand extends ClientCommand {
                 + "\n\n";
     }
 
-    /** Who may see a topic need not be allowed to see its settings or the cluster's moves. */
+    /** A user who may see a topic may still be denied its settings or the cluster's reassignments. */
     private static <T> List<T> ifAllowed(Supplier<List<T>> question) {
         try {
             return question.get();

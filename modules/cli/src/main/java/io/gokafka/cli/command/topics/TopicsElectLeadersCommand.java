@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
                 """)
 public final class TopicsElectLeadersCommand extends ClientCommand {
     /**
-     * What came of a partition.
+     * The outcome for one partition.
      *
      * @param partition the partition
-     * @param preferred who shall lead it
-     * @param failure why it does not; empty when it does
+     * @param preferred its preferred leader
+     * @param failure why that broker is not the leader; empty if it is
      */
     private record Outcome(TopicPartition partition, BrokerId preferred, String failure) {}
 
@@ -58,12 +58,12 @@ public final class TopicsElectLeadersCommand extends ClientCommand {
                 && !partition.leader().equals(Optional.of(partition.replicas().getFirst()));
     }
 
-    /** One that fails does not keep the others from being elected. */
+    /** One partition's failure does not stop the other elections. */
     private static Outcome elect(Partitions partitions, TopicPartition partition, Metadata.Partition known) {
         BrokerId preferred = known.replicas().getFirst();
         if (!known.available().contains(preferred)) {
             return new Outcome(
-                    partition, preferred, "the preferred replica is not in sync"); // asking would only take time
+                    partition, preferred, "the preferred replica is not in sync"); // a request would only waste time
         }
         try {
             boolean _ = partitions.electLeader(partition);

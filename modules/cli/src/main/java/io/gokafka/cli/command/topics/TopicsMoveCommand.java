@@ -153,7 +153,7 @@ public final class TopicsMoveCommand extends ClientCommand {
         Optional<BrokerId> source = Optional.ofNullable(from).map(BrokerIds::named);
         List<BrokerId> targets = to == null ? List.of() : BrokerIds.ids("--to", to);
         try (GokafkaClient client = connection.connect(invocation)) {
-            topic.ifPresent(client.topics()::describe); // a misspelt topic has no moves, but that is no success
+            topic.ifPresent(client.topics()::describe); // a misspelled topic has no reassignments, but must not succeed
             Predicate<Reassignment> isMeant =
                     move -> topic.map(move.topic()::equals).orElse(true)
                             && source.map(move.removing()::contains).orElse(true);
@@ -169,7 +169,7 @@ public final class TopicsMoveCommand extends ClientCommand {
             }
             Set<TopicPartition> awaited = new HashSet<>(MoveWait.targets(moves).keySet());
             if (waits && !dryRun) {
-                awaited.addAll(moving(client, isMeant)); // an earlier call may have begun them
+                awaited.addAll(moving(client, isMeant)); // an earlier run may have started them
                 MoveWait.untilEnded(client, invocation.terminal(), awaited::contains);
                 MoveWait.checkArrived(client, MoveWait.targets(moves));
             }
@@ -191,7 +191,7 @@ public final class TopicsMoveCommand extends ClientCommand {
                 client.partitions().stopMoving(each);
                 cancelled.add(each);
             } catch (RequestException e) {
-                if (e.code() != ErrorCode.NO_REASSIGNMENT) { // else the move has ended meanwhile
+                if (e.code() != ErrorCode.NO_REASSIGNMENT) { // otherwise the reassignment has just finished
                     throw e;
                 }
             }

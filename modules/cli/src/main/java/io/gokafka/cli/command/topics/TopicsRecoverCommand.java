@@ -52,10 +52,10 @@ public final class TopicsRecoverCommand extends ClientCommand {
     private boolean acceptLoss;
 
     /**
-     * What came of a partition.
+     * The outcome for one partition.
      *
      * @param partition the partition
-     * @param failure why it still has no leader; empty when it has
+     * @param failure why it still has no leader; empty if it has one
      */
     private record Outcome(TopicPartition partition, String failure) {}
 
@@ -91,7 +91,7 @@ public final class TopicsRecoverCommand extends ClientCommand {
         }
     }
 
-    /** Accepting a loss does not help partitions whose brokers are all down. */
+    /** Accepting data loss does not help partitions whose brokers are all down. */
     private static void checkSomeReplicaRuns(GokafkaClient client, List<Outcome> outcomes, Metadata.Topic topic) {
         Set<BrokerId> running = client.brokers().cluster().brokers().stream()
                 .filter(broker -> broker.alive())
@@ -106,14 +106,14 @@ public final class TopicsRecoverCommand extends ClientCommand {
         }
     }
 
-    /** Until then the partitions wait for it, instead of being copied to another one. */
+    /** Until the lost broker is removed, its partitions wait for it rather than re-replicate. */
     private static String nextFor(BrokerId lost) {
         return "broker " + lost
                 + " is down; if it is permanently lost, re-replicate its partitions with: gokafka brokers remove "
                 + lost;
     }
 
-    /** Empty when it has a leader, which brokers know better than the metadata. One that fails does not keep the others from going on. */
+    /** Empty if the partition has a leader, which its brokers know better than the metadata. One failure does not stop the others. */
     private Optional<Outcome> recover(GokafkaClient client, TopicPartition partition) {
         try {
             return (acceptLoss

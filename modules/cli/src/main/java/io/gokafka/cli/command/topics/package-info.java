@@ -1,4 +1,4 @@
-/** The commands {@code gokafka topics}: topics, their settings, and the reassignment of their partitions. */
+/** The {@code gokafka topics} commands, for topics, their settings and partition reassignments. */
 @NullMarked
 package io.gokafka.cli.command.topics;
 

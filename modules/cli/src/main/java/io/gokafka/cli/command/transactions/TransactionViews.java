@@ -18,7 +18,7 @@ final class TransactionViews {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    /** A time, or nothing when there is none. */
+    /** Formats a time, or returns nothing if it is not set. */
     static String time(long millis) {
         return millis < 0 ? "" : Instant.ofEpochMilli(millis).toString();
     }

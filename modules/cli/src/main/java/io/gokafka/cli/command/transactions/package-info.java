@@ -1,4 +1,4 @@
-/** The commands {@code gokafka transactions}, which show and abort transactions. */
+/** The {@code gokafka transactions} commands, which inspect and abort transactions. */
 @NullMarked
 package io.gokafka.cli.command.transactions;
 
