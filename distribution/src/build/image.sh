@@ -34,7 +34,7 @@ sdk_is_current() {
 
 # One AOT cache for short commands and one for brokers. Each cache is recorded while its program works.
 record_aot_caches() {
-  GOKAFKA_AOT_TRAIN=1 "$image/bin/gokafka" version >"$target/aot.log" 2>&1 || :
+  GOKAFKA_AOT_TRAIN=1 "$image/bin/gokafka" version --output json >"$target/aot.log" 2>&1 || :
   [ -s "$image/lib/gokafka-cli.aot" ] || { cat "$target/aot.log" >&2; exit 1; }
   "$JAVA_HOME/bin/java" -cp "$image/plugins/transport-kafka/*" "$scripts/Rehearsal.java" "$image" "$stage/rehearsal" \
     >>"$target/aot.log" 2>&1 || :
