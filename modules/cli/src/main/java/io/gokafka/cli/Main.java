@@ -47,6 +47,6 @@ public final class Main {
                 new Output(out),
                 err,
                 System.getenv(),
-                source == Terminal.Source.KEYBOARD && Terminal.outputIsScreen() && Terminal.errorIsScreen());
+                source == Terminal.Source.KEYBOARD && Terminal.outputIsTerminal() && Terminal.errorIsTerminal());
     }
 }

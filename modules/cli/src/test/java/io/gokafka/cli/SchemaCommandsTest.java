@@ -141,8 +141,8 @@ class SchemaCommandsTest {
 
     /** The error from a broker without schema formats. */
     private static RequestException unknownType(SchemaDefinition schema) {
-        var refusal = assertThrows(SchemaException.class, () -> schema.parse(SchemaFormats.of(List::of), List.of()));
-        return new RequestException(ErrorCode.INVALID_SCHEMA, String.valueOf(refusal.getMessage()));
+        var rejection = assertThrows(SchemaException.class, () -> schema.parse(SchemaFormats.of(List::of), List.of()));
+        return new RequestException(ErrorCode.INVALID_SCHEMA, String.valueOf(rejection.getMessage()));
     }
 
     @Test

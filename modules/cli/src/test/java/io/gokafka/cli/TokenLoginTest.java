@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.api.tls.TlsContexts;
-import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.secure.SecureDirectory;
 import io.gokafka.client.ClientConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -86,7 +86,7 @@ class TokenLoginTest {
     @Test
     @Tag("ci")
     void theTrustStoreInTheJaasLineIsForTheProvider() throws Exception {
-        new SecureFolder(folder).init(List.of("127.0.0.1"), 1);
+        new SecureDirectory(folder).init(List.of("127.0.0.1"), 1);
 
         assertEquals(2, login(secured(), ID, SECRET).code());
         assertEquals(

@@ -30,7 +30,7 @@ public final class Binder {
         commander.createDescriptions();
         flags = commander.getParameters().stream()
                 .filter(p -> !p.getParameter().hidden())
-                .sorted(Binder::inOrderOfHelp)
+                .sorted(Binder::inHelpOrder)
                 .map(Binder::flag)
                 .toList();
     }
@@ -74,7 +74,7 @@ public final class Binder {
     }
 
     /** Avoids {@code Comparator}'s lambdas, which the AOT cache omits and every start would have to generate. */
-    private static int inOrderOfHelp(ParameterDescription one, ParameterDescription other) {
+    private static int inHelpOrder(ParameterDescription one, ParameterDescription other) {
         int byOrder = Integer.compare(
                 one.getParameterAnnotation().order(),
                 other.getParameterAnnotation().order());

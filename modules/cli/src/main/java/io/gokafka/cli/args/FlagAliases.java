@@ -46,14 +46,14 @@ public final class FlagAliases {
         if (!ParsedArguments.isFlag(word)) {
             return Optional.empty();
         }
-        String name = isGlued(word) ? word.substring(0, 2) : word.split("=", 2)[0];
+        String name = hasAttachedValue(word) ? word.substring(0, 2) : word.split("=", 2)[0];
         FlagAlias exact = table.get(name);
         return Optional.ofNullable(
-                exact == null && name.length() > 2 ? table.get(ParsedArguments.normalised(word)) : exact);
+                exact == null && name.length() > 2 ? table.get(ParsedArguments.normalized(word)) : exact);
     }
 
     /** Matches {@code -n5}, but not {@code -test}, which is a typo rather than {@code -t est}. */
-    private static boolean isGlued(String word) {
+    private static boolean hasAttachedValue(String word) {
         return word.matches("-[A-Za-z][0-9]+");
     }
 
@@ -91,7 +91,7 @@ public final class FlagAliases {
 
         private void replace(String word, FlagAlias alias) {
             int equals = word.indexOf('=');
-            Optional<String> attached = isGlued(word)
+            Optional<String> attached = hasAttachedValue(word)
                     ? Optional.of(word.substring(2))
                     : equals < 0 ? Optional.empty() : Optional.of(word.substring(equals + 1));
             switch (alias) {

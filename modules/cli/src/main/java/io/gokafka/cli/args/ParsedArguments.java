@@ -72,7 +72,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
     }
 
     /** The canonical spelling of a flag: {@code -grpc_addr=x} becomes {@code --grpc-addr}. */
-    static String normalised(String word) {
+    static String normalized(String word) {
         int equals = word.indexOf('=');
         String name = equals < 0 ? word : word.substring(0, equals);
         String bare = name.substring(name.startsWith("--") ? 2 : 1);
@@ -85,7 +85,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
     }
 
     static Optional<Flag> find(String word, List<Flag> known) {
-        String name = normalised(word);
+        String name = normalized(word);
         return known.stream()
                 .filter(flag -> flag.names().contains(word) || flag.names().contains(name))
                 .findFirst();
@@ -112,7 +112,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
 
     private static CliException unknown(String command, String word, List<Flag> known) {
         List<String> names = known.stream().map(Flag::name).toList();
-        String near = Suggestions.didYouMean(normalised(word), names);
+        String near = Suggestions.didYouMean(normalized(word), names);
         return CliException.usage("unknown flag " + word + " for '" + command + "'" + near + "; see 'gokafka help "
                 + command + "'; put -- before a positional argument that starts with a dash");
     }

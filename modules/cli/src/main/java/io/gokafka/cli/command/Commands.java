@@ -67,10 +67,10 @@ public final class Commands {
             return CliException.usage(
                     "unknown command '" + first + "'" + Suggestions.question(nearest(first)) + "; see 'gokafka help'");
         }
-        String mistake = words.size() < 2
+        String error = words.size() < 2
                 ? "'" + first + "' requires a subcommand: " + String.join(", ", verbs)
                 : "unknown command '" + first + " " + words.get(1) + "'" + Suggestions.didYouMean(words.get(1), verbs);
-        return CliException.usage(mistake + "; see 'gokafka help " + first + "'");
+        return CliException.usage(error + "; see 'gokafka help " + first + "'");
     }
 
     /** The word may be a misspelled first word, or a verb without its noun. */

@@ -11,8 +11,8 @@ import java.util.Map;
 /** Maps the flags of kafka-topics, kafka-console-producer, kcat and rpk to ours. */
 final class FlagAliasTable {
     private static final String RECORDS = "produce consume";
-    private static final String ABOUT_A_TOPIC = "topics";
-    private static final String ABOUT_A_GROUP = "groups";
+    private static final String TOPICS = "topics";
+    private static final String GROUPS = "groups";
 
     /**
      * A row of the table.
@@ -69,14 +69,14 @@ final class FlagAliasTable {
             new Row("consume", "-e -q -u", new FlagAlias.Nothing()),
             other("consume", "-K --property --formatter-property", "use --format '%k:%v' to print keys and values"),
             other("consume", "--timeout-ms", "omit it, since consume stops at the current end of the log"),
-            new Row(ABOUT_A_TOPIC, "-t --topic --name", new FlagAlias.Argument()),
+            new Row(TOPICS, "-t --topic --name", new FlagAlias.Argument()),
             same("topics/create", "-p", "--partitions"),
             same("topics/create topics/alter", "-r", "--replication-factor"),
             same("topics/create topics/alter", "-c --set", "--config"),
             same("topics/alter", "-p", "--partitions"),
             same("topics/alter", "--add-config", "--config"),
             same("topics/delete-records", "-o --offset", "--before-offset"),
-            new Row(ABOUT_A_GROUP, "-g --group --name", new FlagAlias.Argument()),
+            new Row(GROUPS, "-g --group --name", new FlagAlias.Argument()),
             same("groups/reset groups/delete-offsets", "-t", "--topic"),
             pair("groups/reset", "--to-earliest", "--to", "beginning"),
             pair("groups/reset", "--to-latest", "--to", "end"),

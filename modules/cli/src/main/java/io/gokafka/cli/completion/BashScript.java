@@ -79,15 +79,15 @@ final class BashScript {
     }
 
     private static String flag(Flag flag) {
-        return flag.takesValue() ? flag.name() + "=" + kind(Wanted.value(flag)) : flag.name();
+        return flag.takesValue() ? flag.name() + "=" + kind(ValueKind.value(flag)) : flag.name();
     }
 
-    private static String kind(Wanted wanted) {
+    private static String kind(ValueKind wanted) {
         return switch (wanted) {
-            case Wanted.Words(List<String> words) -> String.join(",", words);
-            case Wanted.File(boolean folder) -> folder ? "@folder" : "@file";
-            case Wanted.Named(String kind) -> "@" + kind;
-            case Wanted.Other() -> "@";
+            case ValueKind.Words(List<String> words) -> String.join(",", words);
+            case ValueKind.File(boolean folder) -> folder ? "@folder" : "@file";
+            case ValueKind.Named(String kind) -> "@" + kind;
+            case ValueKind.Other() -> "@";
         };
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
  * @param summary one line
  * @param flags its flags
  */
-public record Entry(String name, Wanted argument, String summary, List<Flag> flags) {
+public record Entry(String name, ValueKind argument, String summary, List<Flag> flags) {
     public Entry {
         flags = List.copyOf(flags);
     }
 
     /** Takes the arguments as the help shows them. */
     public static Entry of(String name, String arguments, String summary, List<Flag> flags) {
-        return new Entry(name, Wanted.argument(name, arguments), summary, flags);
+        return new Entry(name, ValueKind.argument(name, arguments), summary, flags);
     }
 
     /** The first word of its name. */

@@ -63,16 +63,16 @@ final class FishScript {
     }
 
     private static String value(Flag flag) {
-        return flag.takesValue() ? " -x " + values(Wanted.value(flag)) : "";
+        return flag.takesValue() ? " -x " + values(ValueKind.value(flag)) : "";
     }
 
-    private static String values(Wanted wanted) {
+    private static String values(ValueKind wanted) {
         return switch (wanted) {
-            case Wanted.Words(List<String> words) -> "-a '" + String.join(" ", words) + "'";
-            case Wanted.File(boolean folder) ->
+            case ValueKind.Words(List<String> words) -> "-a '" + String.join(" ", words) + "'";
+            case ValueKind.File(boolean folder) ->
                 folder ? "-a '(__fish_complete_directories)'" : "-a '(__fish_complete_path)'";
-            case Wanted.Named(String kind) -> "-a '(__gokafka_names " + kind + ")'";
-            case Wanted.Other() -> "";
+            case ValueKind.Named(String kind) -> "-a '(__gokafka_names " + kind + ")'";
+            case ValueKind.Other() -> "";
         };
     }
 

@@ -90,19 +90,19 @@ final class ZshScript {
         String about =
                 flag.description().replace("\\", "\\\\").replace("[", "\\[").replace("]", "\\]");
         String value = flag.takesValue()
-                ? ":" + flag.placeholder().replace(":", "\\:") + ":" + action(Wanted.value(flag))
+                ? ":" + flag.placeholder().replace(":", "\\:") + ":" + action(ValueKind.value(flag))
                 : "";
         return quoted((flag.isRepeatable() ? "*" : "") + flag.name() + (flag.takesValue() ? "=" : "") + "["
                 + about.replace(":", "\\:") + "]" + value);
     }
 
-    private static String action(Wanted wanted) {
+    private static String action(ValueKind wanted) {
         return switch (wanted) {
-            case Wanted.Words(List<String> words) -> "(" + String.join(" ", words) + ")";
-            case Wanted.File(boolean folder) -> folder ? "_files -/" : "_files";
+            case ValueKind.Words(List<String> words) -> "(" + String.join(" ", words) + ")";
+            case ValueKind.File(boolean folder) -> folder ? "_files -/" : "_files";
             // The space keeps zsh from inserting options before the kind.
-            case Wanted.Named(String kind) -> " _gokafka_names " + kind;
-            case Wanted.Other() -> " ";
+            case ValueKind.Named(String kind) -> " _gokafka_names " + kind;
+            case ValueKind.Other() -> " ";
         };
     }
 

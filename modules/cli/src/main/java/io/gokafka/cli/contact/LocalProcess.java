@@ -20,7 +20,7 @@ record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort>
      * A broker without an address in its arguments may have one in its file, so only a recently started one is expected on the default
      * ports.
      */
-    private static final Duration YOUNG = Duration.ofSeconds(30);
+    private static final Duration MAX_STARTUP_AGE = Duration.ofSeconds(30);
 
     private static final Set<String> COMMANDS = Set.of("server", "join", "cluster");
     private static final String LOOPBACK = "127.0.0.1";
@@ -79,7 +79,7 @@ record LocalProcess(long pid, long parent, boolean isCluster, Optional<HostPort>
         Optional<HostPort> grpc = value(flags, "grpc[-_]addr").map(HostPort::parse);
         List<HostPort> ports = new ArrayList<>(grpc.stream().toList());
         value(flags, "kafka[-_]addr").map(HostPort::parse).ifPresent(ports::add);
-        if (grpc.isEmpty() && age.compareTo(YOUNG) < 0) {
+        if (grpc.isEmpty() && age.compareTo(MAX_STARTUP_AGE) < 0) {
             ports.addAll(List.of(new HostPort(LOOPBACK, GRPC_PORT), new HostPort(LOOPBACK, KAFKA_PORT)));
         }
         return new LocalProcess(pid, parent, false, grpc, ports);

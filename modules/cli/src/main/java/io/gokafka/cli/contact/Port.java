@@ -23,18 +23,18 @@ import java.util.regex.Pattern;
 /** Identifies what is listening on an address from the first bytes of its response to an HTTP/2 preface, the protocol under gRPC. */
 final class Port {
     /** The connection preface and an empty SETTINGS frame (RFC 9113, section 3.4). */
-    private static final byte[] GREETING =
+    private static final byte[] HTTP2_PREFACE =
             "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
 
     /** Kafka's ApiVersions v0 request without a client ID: size, key, version, correlation ID, -1. */
-    private static final byte[] KAFKA_GREETING = {0, 0, 0, 10, 0, 18, 0, 0, 0x67, 0x6f, 0x6b, 0x61, -1, -1};
+    private static final byte[] API_VERSIONS_REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0x67, 0x6f, 0x6b, 0x61, -1, -1};
 
     private static final int KAFKA_CORRELATION = 0x676f6b61;
     private static final int SETTINGS = 4;
     private static final int GOAWAY = 7;
     private static final int ACK = 1;
-    private static final int LARGEST_FRAME = 1 << 14;
-    private static final int LARGEST_PAGE = 1 << 20;
+    private static final int MAX_FRAME = 1 << 14;
+    private static final int MAX_PAGE = 1 << 20;
     private static final Pattern NATIVE = Pattern.compile("connect to (\\S+) \\(grpc-addr\\)");
     private static final Pattern SELF = Pattern.compile("\"self\":\"([^\"]+)\"");
 
@@ -93,7 +93,7 @@ final class Port {
         SocketAddress peer = socket.getRemoteSocketAddress();
         byte[] start;
         try {
-            socket.getOutputStream().write(GREETING);
+            socket.getOutputStream().write(HTTP2_PREFACE);
             start = socket.getInputStream().readNBytes(5);
         } catch (SocketTimeoutException e) {
             return new Finding.Silent(address + " accepts connections but does not respond");
@@ -118,12 +118,12 @@ final class Port {
             int length = frameLength(start);
             int type = start[3];
             int flags = start[4];
-            while (length <= LARGEST_FRAME && !(type == SETTINGS && (flags & ACK) != 0)) {
+            while (length <= MAX_FRAME && !(type == SETTINGS && (flags & ACK) != 0)) {
                 in.readInt(); // the stream ID
                 byte[] payload = new byte[length];
                 in.readFully(payload);
                 if (type == GOAWAY && length > 8) {
-                    return goodbye(new String(payload, 8, length - 8, StandardCharsets.UTF_8));
+                    return goAway(new String(payload, 8, length - 8, StandardCharsets.UTF_8));
                 }
                 length = (in.readUnsignedByte() << 16) | in.readUnsignedShort();
                 type = in.readUnsignedByte();
@@ -136,7 +136,7 @@ final class Port {
     }
 
     /** Our Kafka listener's GOAWAY names the right port. */
-    private Finding goodbye(String reason) {
+    private Finding goAway(String reason) {
         if (reason.contains("needs TLS")) {
             return new Finding.Broker(address, true);
         }
@@ -163,7 +163,7 @@ final class Port {
     /** A Kafka broker closes the connection, because it reads "PRI " as the size of a 1.3 GB request. */
     private Finding closed(SocketAddress peer) {
         try (Socket socket = connect(peer)) {
-            new DataOutputStream(socket.getOutputStream()).write(KAFKA_GREETING);
+            new DataOutputStream(socket.getOutputStream()).write(API_VERSIONS_REQUEST);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             in.readInt(); // the response size
             if (in.readInt() == KAFKA_CORRELATION) {
@@ -189,7 +189,7 @@ final class Port {
         try (Socket socket = connect(peer)) {
             String ask = "GET /cluster HTTP/1.0\r\nHost: " + address + "\r\n\r\n";
             socket.getOutputStream().write(ask.getBytes(StandardCharsets.ISO_8859_1));
-            String page = new String(socket.getInputStream().readNBytes(LARGEST_PAGE), StandardCharsets.UTF_8);
+            String page = new String(socket.getInputStream().readNBytes(MAX_PAGE), StandardCharsets.UTF_8);
             Matcher self = SELF.matcher(page);
             if (!self.find()) {
                 return Optional.empty();

@@ -104,7 +104,7 @@ public final class RecordLines {
     private @Nullable Line nextWithText() {
         long first = number + 1;
         byte @Nullable [] line = read();
-        while (line != null && isPassedOver(line)) {
+        while (line != null && isSkipped(line)) {
             blanks += form.separator().isPresent() || isJsonLines ? 0 : 1;
             line = read();
         }
@@ -157,7 +157,7 @@ public final class RecordLines {
         return both;
     }
 
-    private boolean isPassedOver(byte[] line) {
+    private boolean isSkipped(byte[] line) {
         if (form.raw()) {
             return false;
         }

@@ -12,7 +12,7 @@ final class StandardStreams {
     private static final String TERMINALS_PROPERTY = "gokafka.terminals";
 
     /** The error messages of Unix, and of Windows in English. */
-    private static final List<String> READER_LEFT =
+    private static final List<String> BROKEN_PIPE_MESSAGES =
             List.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
 
     private StandardStreams() {}
@@ -39,6 +39,6 @@ final class StandardStreams {
 
     /** Whether a write error's message indicates a broken pipe. */
     static boolean isBrokenPipe(String message) {
-        return READER_LEFT.stream().anyMatch(message::contains);
+        return BROKEN_PIPE_MESSAGES.stream().anyMatch(message::contains);
     }
 }

@@ -59,12 +59,12 @@ public record Terminal(
     }
 
     /** Whether standard output is a terminal. */
-    public static boolean outputIsScreen() {
+    public static boolean outputIsTerminal() {
         return StandardStreams.isTerminal(1);
     }
 
     /** Whether standard error is a terminal, on which a line can be overwritten. */
-    public static boolean errorIsScreen() {
+    public static boolean errorIsTerminal() {
         return StandardStreams.isTerminal(2);
     }
 }

@@ -38,7 +38,7 @@ final class AccessReader {
     private static Manifest.User user(Yaml.Entry entry, Path file) {
         String name = entry.key();
         if (name.isEmpty() || !name.equals(Principals.shortForm(Principals.parse(name)))) {
-            throw entry.place().mistake("specify the username without '" + Acl.USER + "'");
+            throw entry.place().error("specify the username without '" + Acl.USER + "'");
         }
         Yaml user = entry.value()
                 .only(
@@ -51,7 +51,7 @@ final class AccessReader {
             entry.place().check(() -> SecurityDecisions.checkUserName(name));
             if (name.contains(":")) {
                 throw entry.place()
-                        .mistake(
+                        .error(
                                 "the name of a user with a password cannot contain a colon, which gRPC and HTTP authentication do not support");
             }
         }
@@ -79,7 +79,7 @@ final class AccessReader {
                 .toList();
         if (types.size() != 1 || operations.isEmpty()) {
             throw rule.place()
-                    .mistake("an ACL requires 'operations' and exactly one of " + String.join(", ", RESOURCES)
+                    .error("an ACL requires 'operations' and exactly one of " + String.join(", ", RESOURCES)
                             + ", as in {topic: orders, operations: [read]}");
         }
         return operations.stream().map(operation -> {
@@ -106,12 +106,11 @@ final class AccessReader {
         }
         if (!AclText.fits(operation, type)) {
             throw rule.place()
-                    .mistake("a " + type.text() + " does not support the operation " + operation.text()
+                    .error("a " + type.text() + " does not support the operation " + operation.text()
                             + "; expected one of all, " + AclText.text(type.operations()));
         }
         if (!AclText.isPattern(type, resource.text())) {
-            throw resource.place()
-                    .mistake("invalid topic name '" + resource.text() + "'; * is allowed only at the end");
+            throw resource.place().error("invalid topic name '" + resource.text() + "'; * is allowed only at the end");
         }
         return Acl.allow(
                         Acl.ANY,
@@ -146,7 +145,7 @@ final class AccessReader {
     private static Optional<String> entity(Yaml quota, String key) {
         return quota.find(key).map(name -> {
             if (name.text().isEmpty()) {
-                throw name.place().mistake("the name is empty; use \"*\" for the default");
+                throw name.place().error("the name is empty; use \"*\" for the default");
             }
             return entityName(name.text());
         });
@@ -166,7 +165,7 @@ final class AccessReader {
         Manifest.Quota earlier = quotas.put(entity, new Manifest.Quota(quota.place(), entity, limits));
         if (earlier != null) {
             throw quota.place()
-                    .mistake("quotas for " + entity + " are already defined on line "
+                    .error("quotas for " + entity + " are already defined on line "
                             + earlier.place().line() + "; keep them in one place");
         }
     }

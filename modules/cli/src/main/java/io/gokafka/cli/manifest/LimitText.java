@@ -26,14 +26,14 @@ public final class LimitText {
     }
 
     /** Warnings about limits so small that their unit is probably missing. */
-    public static List<String> doubts(Map<PrefixLimit, Long> limits) {
+    public static List<String> warnings(Map<PrefixLimit, Long> limits) {
         return new TreeMap<>(limits)
                 .entrySet().stream()
-                        .flatMap(limit -> doubt(limit.getKey(), limit.getValue().toString()).stream())
+                        .flatMap(limit -> hint(limit.getKey(), limit.getValue().toString()).stream())
                         .toList();
     }
 
-    private static Optional<String> doubt(PrefixLimit kind, String number) {
+    private static Optional<String> hint(PrefixLimit kind, String number) {
         return switch (kind) {
             case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Optional.empty();
             case MAX_BYTES -> ValueSlips.bareBytes(kind.key(), number);

@@ -25,7 +25,7 @@ final class LimitsSection {
                             entry.place(), prefix, values(entry.value().only(KEYS))));
             if (earlier != null) {
                 throw entry.place()
-                        .mistake("limits for '" + prefix + "*' are already defined on line "
+                        .error("limits for '" + prefix + "*' are already defined on line "
                                 + earlier.place().line() + "; keep them in one place");
             }
         }

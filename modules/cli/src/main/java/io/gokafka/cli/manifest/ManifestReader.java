@@ -38,7 +38,7 @@ public final class ManifestReader {
                 .only(List.of("cluster", "topics", "queues", "users", "quotas", "limits"));
         if (root instanceof Yaml.Nothing) {
             throw root.place()
-                    .mistake("the file is empty; expected any of the keys topics, queues, users, quotas or limits");
+                    .error("the file is empty; expected any of the keys topics, queues, users, quotas or limits");
         }
         return new Manifest(
                 root.find("cluster").map(TargetCluster::read),
@@ -57,7 +57,7 @@ public final class ManifestReader {
             Manifest.Topic other = byNameInMetrics.put(entry.key().replace('.', '_'), topic(entry));
             if (other != null) {
                 throw entry.place()
-                        .mistake("topic '" + entry.key() + "' differs from topic '" + other.name()
+                        .error("topic '" + entry.key() + "' differs from topic '" + other.name()
                                 + "' only in '.' and '_'; rename one of them");
             }
         }
@@ -89,10 +89,10 @@ public final class ManifestReader {
 
     private static String topicName(Place place, String name) {
         TopicNames.problem(name).ifPresent(problem -> {
-            throw place.mistake(problem);
+            throw place.error(problem);
         });
         if (TopicNames.isInternal(name)) {
-            throw place.mistake("topic '" + name + "' is internal; remove it from the file");
+            throw place.error("topic '" + name + "' is internal; remove it from the file");
         }
         return name;
     }
@@ -114,7 +114,7 @@ public final class ManifestReader {
             if (setting.key().equals(QueueKeys.TOPICS)
                     || settings.put(setting.key(), groupValue(setting.key(), setting.value())) != null) {
                 throw setting.place()
-                        .mistake("'" + setting.key() + "' is set by another key of the queue; remove this line");
+                        .error("'" + setting.key() + "' is set by another key of the queue; remove this line");
             }
         }
         return new Manifest.Queue(

@@ -138,12 +138,12 @@ public final class ManifestWriter {
 
     private static Map<String, Object> resource(Acl acl) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        boolean isUsual = AclText.fits(acl.operation(), acl.type())
+        boolean isDefault = AclText.fits(acl.operation(), acl.type())
                 && AclText.isPattern(acl.type(), acl.pattern())
                 && Acl.allow(Acl.ANY, acl.operation(), acl.type(), acl.pattern())
                                 .prefixed()
                         == acl.prefixed();
-        if (isUsual) {
+        if (isDefault) {
             fields.put(
                     acl.type().text(),
                     acl.type() == ResourceType.CLUSTER && acl.pattern().equals(ResourceType.CLUSTER_NAME)

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /** A line of a file, starting at 1. */
 public record Place(String file, int line) {
     /** An error on this line, found before any change. */
-    public CliException mistake(String what) {
+    public CliException error(String what) {
         return CliException.usage(this + ": " + what + "; nothing was changed");
     }
 
@@ -16,7 +16,7 @@ public record Place(String file, int line) {
         try {
             return parser.get();
         } catch (IllegalArgumentException | ArithmeticException | RequestException e) {
-            throw mistake(String.valueOf(e.getMessage()));
+            throw error(String.valueOf(e.getMessage()));
         }
     }
 

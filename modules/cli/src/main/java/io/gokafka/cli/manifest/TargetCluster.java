@@ -12,7 +12,7 @@ public record TargetCluster(Place place, List<String> allowed) {
     static TargetCluster read(Yaml value) {
         List<String> allowed = value.items().stream().map(Yaml::text).toList();
         if (allowed.isEmpty() || allowed.stream().anyMatch(String::isBlank)) {
-            throw value.place().mistake("'cluster' is empty; specify the name or ID shown by 'gokafka status'");
+            throw value.place().error("'cluster' is empty; specify the name or ID shown by 'gokafka status'");
         }
         return new TargetCluster(value.place(), allowed);
     }
@@ -20,7 +20,7 @@ public record TargetCluster(Place place, List<String> allowed) {
     /** Throws {@link io.gokafka.cli.error.CliException} for any other cluster. An unnamed cluster has an empty name. */
     public void check(String name, String id) {
         if (!allowed.contains(name) && !allowed.contains(id)) {
-            throw place.mistake("the file is for cluster " + String.join(" or ", allowed) + ", but this cluster has "
+            throw place.error("the file is for cluster " + String.join(" or ", allowed) + ", but this cluster has "
                     + (name.isEmpty() ? "no name" : "the name " + name) + " and the ID " + id
                     + "; select the cluster with --context or --bootstrap-server"
                     + (name.isEmpty()

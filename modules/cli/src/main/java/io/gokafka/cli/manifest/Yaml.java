@@ -28,7 +28,7 @@ sealed interface Yaml {
         if (this instanceof Text text) {
             return text.value();
         }
-        throw place().mistake(
+        throw place().error(
                         this instanceof Nothing
                                 ? "the value is missing; use \"\" for an empty string, or \"null\" for the word null"
                                 : "expected a single value, not a list or map");
@@ -37,7 +37,7 @@ sealed interface Yaml {
     default int number(int least, int most) {
         String text = text();
         if (!text.matches("\\+?\\d{1,9}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-            throw place().mistake("invalid value '" + text + "'; expected an integer from " + least + " to " + most);
+            throw place().error("invalid value '" + text + "'; expected an integer from " + least + " to " + most);
         }
         return Integer.parseInt(text);
     }
@@ -46,13 +46,13 @@ sealed interface Yaml {
         try {
             return Quantities.flag(text());
         } catch (IllegalArgumentException _) {
-            throw place().mistake("invalid value '" + text() + "'; expected true or false");
+            throw place().error("invalid value '" + text() + "'; expected true or false");
         }
     }
 
     default String oneOf(String... words) {
         if (!List.of(words).contains(text())) {
-            throw place().mistake("invalid value '" + text() + "'; expected one of " + String.join(", ", words));
+            throw place().error("invalid value '" + text() + "'; expected one of " + String.join(", ", words));
         }
         return text();
     }
@@ -71,7 +71,7 @@ sealed interface Yaml {
             case Nothing _ -> List.of();
             case Mapping map -> List.copyOf(map.byKey().values());
             case Text _, Sequence _ ->
-                throw place().mistake(
+                throw place().error(
                                 "expected lines of the form 'NAME: ...', with a space after the colon and no leading dash");
         };
     }
@@ -81,7 +81,7 @@ sealed interface Yaml {
         for (Entry entry : entries()) {
             if (!keys.contains(entry.key())) {
                 throw entry.place()
-                        .mistake("unknown key '" + entry.key() + "'" + Suggestions.didYouMean(entry.key(), keys)
+                        .error("unknown key '" + entry.key() + "'" + Suggestions.didYouMean(entry.key(), keys)
                                 + "; expected one of " + String.join(", ", keys));
             }
         }

@@ -79,9 +79,9 @@ final class YamlReader {
         try {
             return new YamlReader(file, text).document();
         } catch (MarkedYamlEngineException e) {
-            refuseFalseBlanks(text, place(file, e.getProblemMark()));
+            rejectFalseBlanks(text, place(file, e.getProblemMark()));
             throw place(file, e.getProblemMark())
-                    .mistake("invalid YAML: " + e.getProblem()
+                    .error("invalid YAML: " + e.getProblem()
                             + e.getContextMark()
                                     .map(mark -> ", in the element starting on line " + (mark.getLine() + 1))
                                     .orElse("")
@@ -92,19 +92,19 @@ final class YamlReader {
                             .takeWhile(StreamReader::isPrintable)
                             .filter(c -> c == '\n')
                             .count();
-            throw new Place(file, line).mistake("YAML does not allow control characters");
+            throw new Place(file, line).error("YAML does not allow control characters");
         } catch (YamlEngineException e) {
             throw CliException.usage(file + " is not valid YAML: " + e.getMessage());
         }
     }
 
     /** The parser notices such a space only at the next key, and does not name the cause. */
-    private static void refuseFalseBlanks(String text, Place problem) {
+    private static void rejectFalseBlanks(String text, Place problem) {
         Iterator<String> lines = text.lines().limit(problem.line()).iterator();
         for (int number = 1; lines.hasNext(); number++) {
             String syntax = lines.next().replaceAll("\"[^\"]*+\"|'[^']*+'|#.*", "x");
             if (FALSE_BLANK.matcher(syntax).find()) {
-                throw new Place(problem.file(), number).mistake(FALSE_BLANK_ADVICE);
+                throw new Place(problem.file(), number).error(FALSE_BLANK_ADVICE);
             }
         }
     }
@@ -118,7 +118,7 @@ final class YamlReader {
                     root = next;
                 } else if (!(next instanceof Yaml.Nothing)) {
                     throw next.place()
-                            .mistake(
+                            .error(
                                     "the file must contain a single document; remove the '---' line, or apply each document separately");
                 }
             }
@@ -130,12 +130,12 @@ final class YamlReader {
         NodeEvent event = (NodeEvent) parser.next();
         Place place = place(file, event.getStartMark());
         if (depth > MAX_DEPTH) {
-            throw place.mistake("values are nested more than " + MAX_DEPTH + " levels deep");
+            throw place.error("values are nested more than " + MAX_DEPTH + " levels deep");
         }
         if (event instanceof AliasEvent alias) {
             Anchored known = anchors.get(alias.getAlias().getValue());
             if (known == null) {
-                throw place.mistake(
+                throw place.error(
                         "undefined anchor &" + alias.getAlias().getValue() + "; quote values that start with *");
             }
             count(known.size(), place);
@@ -155,20 +155,20 @@ final class YamlReader {
     private void count(int more, Place place) {
         values += more;
         if (values > MAX_VALUES) {
-            throw place.mistake("a file may contain at most " + Amounts.plural(MAX_VALUES, "value")
+            throw place.error("a file may contain at most " + Amounts.plural(MAX_VALUES, "value")
                     + ", including those expanded from aliases; split the file");
         }
     }
 
     private static Yaml scalar(Place place, ScalarEvent scalar) {
         if (scalar.getValue().indexOf('\uFFFD') >= 0) {
-            throw place.mistake("the text is not valid UTF-8; save the file as UTF-8");
+            throw place.error("the text is not valid UTF-8; save the file as UTF-8");
         }
         if (scalar.getTag().filter(tag -> tag.startsWith("!")).isPresent()) {
-            throw place.mistake("tags such as " + scalar.getTag().get() + " are not supported; use a plain value");
+            throw place.error("tags such as " + scalar.getTag().get() + " are not supported; use a plain value");
         }
         if (scalar.isPlain() && FALSE_BLANK.matcher(scalar.getValue()).find()) {
-            throw place.mistake(FALSE_BLANK_ADVICE);
+            throw place.error(FALSE_BLANK_ADVICE);
         }
         boolean mayBeNull = scalar.getTag().map(tag -> tag.endsWith(":null")).orElse(scalar.isPlain());
         return mayBeNull && NULL.matcher(scalar.getValue()).matches()
@@ -192,7 +192,7 @@ final class YamlReader {
             Yaml.Entry earlier = entries.put(key.text(), new Yaml.Entry(key.place(), key.text(), value(depth + 1)));
             if (earlier != null) {
                 throw key.place()
-                        .mistake("duplicate key '" + key.text() + "', first defined on line "
+                        .error("duplicate key '" + key.text() + "', first defined on line "
                                 + earlier.place().line() + "; remove one of them");
             }
         }

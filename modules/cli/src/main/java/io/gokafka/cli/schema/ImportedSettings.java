@@ -60,7 +60,7 @@ final class ImportedSettings {
                         before.getOrDefault(subject, own).mode());
             }
         } catch (RequestException e) {
-            if (!RegistryImport.REFUSALS.contains(e.code())) {
+            if (!RegistryImport.REJECTIONS.contains(e.code())) {
                 throw e;
             }
             problems.accept("settings for " + (isRegistry ? "the registry" : subject) + ": " + e.getMessage());

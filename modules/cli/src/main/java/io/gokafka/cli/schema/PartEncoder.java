@@ -25,10 +25,10 @@ public final class PartEncoder {
     public record Choice(String part, Optional<SchemaName> schema, Optional<String> message) {}
 
     /** A key or value does not match its schema. */
-    public static final class Misfit extends RuntimeException {
+    public static final class Mismatch extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private Misfit(String message) {
+        private Mismatch(String message) {
             super(message);
         }
     }
@@ -75,7 +75,7 @@ public final class PartEncoder {
      * Returns the bytes to write, or null for null.
      *
      * @param named the schema that a JSON line specifies
-     * @throws Misfit with the name of the field that does not match
+     * @throws Mismatch with the name of the field that does not match
      */
     public byte @Nullable [] encode(byte @Nullable [] text, Optional<JsonRecord.Schema> named) {
         if (text == null || (!hasSchema() && named.isEmpty())) {
@@ -85,16 +85,16 @@ public final class PartEncoder {
         Optional<String> message = choice.message()
                 .or(() -> named.flatMap(JsonRecord.Schema::message)
                         .filter(_ -> !codec.get().schema(id).messageNames().isEmpty()));
-        String json = Texts.utf8(text).orElseThrow(() -> misfit(id, "it is not valid UTF-8"));
+        String json = Texts.utf8(text).orElseThrow(() -> mismatch(id, "it is not valid UTF-8"));
         try {
             return codec.get().encode(id, json, message);
         } catch (SchemaException.InvalidData e) {
-            throw misfit(id, String.valueOf(e.getMessage()));
+            throw mismatch(id, String.valueOf(e.getMessage()));
         }
     }
 
-    private Misfit misfit(int id, String why) {
-        return new Misfit("the " + choice.part() + " does not match schema ID " + id + ": " + why);
+    private Mismatch mismatch(int id, String why) {
+        return new Mismatch("the " + choice.part() + " does not match schema ID " + id + ": " + why);
     }
 
     private int idOf(String subject, int version) {

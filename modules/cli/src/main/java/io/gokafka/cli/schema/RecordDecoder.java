@@ -64,7 +64,7 @@ public final class RecordDecoder {
             try {
                 return new Decoding.Scalar(format.decode(bytes));
             } catch (IllegalArgumentException e) {
-                return new Decoding.Misfit(String.valueOf(e.getMessage()));
+                return new Decoding.Mismatch(String.valueOf(e.getMessage()));
             }
         }
         Decoding decoding = framed.map(this::bySchema).orElse(new Decoding.Plain());

@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public final class RegistryImport {
     /** Errors that affect only one version or setting. Any other ends the import. */
-    static final Set<ErrorCode> REFUSALS = Set.of(
+    static final Set<ErrorCode> REJECTIONS = Set.of(
             ErrorCode.INVALID_REQUEST,
             ErrorCode.INVALID_SUBJECT,
             ErrorCode.INVALID_SCHEMA,
@@ -97,7 +97,7 @@ public final class RegistryImport {
         try {
             step.run();
         } catch (RequestException e) {
-            if (!REFUSALS.contains(e.code())) {
+            if (!REJECTIONS.contains(e.code())) {
                 throw e;
             }
             problems.add(version + " (ID " + version.id() + "): " + e.getMessage());

@@ -56,7 +56,7 @@ final class Keytool {
     private static KeyStore.PrivateKeyEntry generate(
             Optional<KeyStore.PrivateKeyEntry> signer, String subject, int days, List<String> extensions)
             throws IOException, InterruptedException {
-        String password = SecureFolder.randomText();
+        String password = SecureDirectory.randomText();
         Path file = Files.createTempFile("gokafka", ".p12");
         List<String> arguments = new ArrayList<>(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
         if (signer.map(own -> own.getPrivateKey().getAlgorithm().equals("EC")).orElse(true)) {

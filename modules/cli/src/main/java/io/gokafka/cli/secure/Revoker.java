@@ -25,23 +25,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Revokes certificates signed by the CA of a {@link SecureFolder}. Failures throw {@link CliException}. */
+/** Revokes certificates signed by the CA of a {@link SecureDirectory}. Failures throw {@link CliException}. */
 public final class Revoker {
     private static final String OTHER_KEY = "Rerun the command with --ca-key and that CA's key file";
 
-    private final SecureFolder folder;
+    private final SecureDirectory folder;
     private final Path key;
     private final KeyStore.PrivateKeyEntry authority;
 
     /** Uses the directory's own CA. */
-    public Revoker(SecureFolder folder) {
+    public Revoker(SecureDirectory folder) {
         this.folder = folder;
         key = folder.path().resolve("ca.key");
         authority = folder.authority();
     }
 
     /** Uses another CA in {@code ca.pem}, such as the old one during a rotation. */
-    public Revoker(SecureFolder folder, Path key) {
+    public Revoker(SecureDirectory folder, Path key) {
         this.folder = folder;
         this.key = key;
         authority = folder.authority(key);
@@ -87,7 +87,7 @@ public final class Revoker {
     }
 
     private Stream<X509Certificate> certificatesOf(String user) {
-        return Stream.of(SecureFolder.ISSUED, "clients/" + user + ".pem")
+        return Stream.of(SecureDirectory.ISSUED, "clients/" + user + ".pem")
                 .flatMap(name -> folder.certificatesIn(name).stream())
                 .filter(each -> each.getSubjectX500Principal().getName().equals("CN=" + user))
                 .distinct();
@@ -136,7 +136,7 @@ public final class Revoker {
     }
 
     private List<X509Certificate> withSerial(BigInteger serial) {
-        return Stream.of(SecureFolder.ISSUED, "broker.pem")
+        return Stream.of(SecureDirectory.ISSUED, "broker.pem")
                 .flatMap(name -> unlessDamaged(name).stream())
                 .filter(each -> each.getSerialNumber().equals(serial))
                 .toList();
@@ -166,7 +166,7 @@ public final class Revoker {
             }
         }
         serials.forEach(serial -> revoked.putIfAbsent(serial, now));
-        SecureFolder.write(file, text + Templates.pem("X509 CRL", RevocationList.sign(authority, revoked, now)));
+        SecureDirectory.write(file, text + Templates.pem("X509 CRL", RevocationList.sign(authority, revoked, now)));
     }
 
     /** A serial number as {@code openssl x509 -serial} prints it. */

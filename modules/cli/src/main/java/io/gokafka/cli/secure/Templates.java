@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The contents of the files in a {@link SecureFolder}. Pure. */
+/** The contents of the files in a {@link SecureDirectory}. Pure. */
 final class Templates {
     static final String ADMIN = "admin";
 

@@ -25,14 +25,14 @@ public sealed interface Decoding {
     record Scalar(DataFormat.Formatted content) implements Decoding {}
 
     /** The bytes do not match the user's chosen format. */
-    record Misfit(String reason) implements Decoding {}
+    record Mismatch(String reason) implements Decoding {}
 
     /** The decoded form, which is printed and searched. */
     default Optional<String> text() {
         return switch (this) {
             case Json decoded -> Optional.of(decoded.json());
             case Scalar scalar -> Optional.of(scalar.content().text());
-            case Plain _, Failed _, Misfit _ -> Optional.empty();
+            case Plain _, Failed _, Mismatch _ -> Optional.empty();
         };
     }
 
@@ -40,7 +40,7 @@ public sealed interface Decoding {
     default Optional<String> problem() {
         return switch (this) {
             case Failed failed -> Optional.of(failed.reason());
-            case Misfit misfit -> Optional.of(misfit.reason());
+            case Mismatch mismatch -> Optional.of(mismatch.reason());
             case Plain _, Json _, Scalar _ -> Optional.empty();
         };
     }

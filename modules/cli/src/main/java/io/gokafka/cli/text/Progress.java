@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
  */
 public final class Progress {
     private static final Duration QUIET = Duration.ofSeconds(1);
-    private static final Duration SCREEN_EVERY = Duration.ofMillis(500);
+    private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(500);
     private static final int BAR_WIDTH = 20;
-    private static final Duration FILE_EVERY = Duration.ofSeconds(10);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
     private final PrintStream err;
     private final boolean screen;
@@ -38,7 +38,7 @@ public final class Progress {
         this.screen = screen;
         this.nanoClock = nanoClock;
         began = nanoClock.getAsLong();
-        due = (screen ? QUIET : FILE_EVERY).toNanos();
+        due = (screen ? QUIET : LOG_INTERVAL).toNanos();
     }
 
     /** The time since the start. */
@@ -93,7 +93,7 @@ public final class Progress {
         if (now < due) {
             return false;
         }
-        due = now + (screen ? SCREEN_EVERY : FILE_EVERY).toNanos();
+        due = now + (screen ? TERMINAL_INTERVAL : LOG_INTERVAL).toNanos();
         return true;
     }
 

@@ -83,7 +83,7 @@ public final class RecordJson {
                 }
                 json.name(name + "Format").value(content.format().word());
             }
-            case Decoding.Failed _, Decoding.Misfit _ -> {
+            case Decoding.Failed _, Decoding.Mismatch _ -> {
                 bytes(json, name, bytes);
                 json.name(name + "Error").value(decoding.problem().orElseThrow());
             }

@@ -70,7 +70,7 @@ final class ManifestTest {
                 "users: {ann_: }"
             })
     void aNoBreakSpaceIsNamed(String text) {
-        String message = refusal(("# note:_\n" + text).replace('_', '\u00a0'));
+        String message = rejection(("# note:_\n" + text).replace('_', '\u00a0'));
         assertTrue(message.contains("line 2: the line contains a non-breaking space"), message);
     }
 
@@ -84,7 +84,7 @@ final class ManifestTest {
         assertEquals(
                 "queues:\n  a:\n    ordered-by-key: true\n  b:\n    ordered-by-key: false\n",
                 ManifestWriter.write(both));
-        assertTrue(refusal("queues: {a: {ordered-by-key: key}}").contains("expected true or false"));
+        assertTrue(rejection("queues: {a: {ordered-by-key: key}}").contains("expected true or false"));
     }
 
     @Test
@@ -111,22 +111,22 @@ final class ManifestTest {
             users: {a: {deny: {topic: t, operations: all, host: x}}} | not a valid ACL host
             """)
     void aMistakeHasItsLine(String line, String advice) {
-        String message = refusal("# the shop\n" + line);
+        String message = rejection("# the shop\n" + line);
         assertTrue(message.startsWith("shop.yaml, line 2: ") && message.contains(advice), message);
     }
 
     @Test
     void largeDeepAndSelfMultiplyingFilesAreRefused() {
-        assertTrue(refusal("#".repeat(YamlReader.MAX_BYTES + 1)).contains("larger than 8MiB"));
-        assertTrue(refusal("[".repeat(1_000_000)).contains("nested"));
-        assertTrue(refusal("a0: &a0 x\n"
+        assertTrue(rejection("#".repeat(YamlReader.MAX_BYTES + 1)).contains("larger than 8MiB"));
+        assertTrue(rejection("[".repeat(1_000_000)).contains("nested"));
+        assertTrue(rejection("a0: &a0 x\n"
                         + IntStream.range(0, 40)
                                 .mapToObj(i -> "a%d: &a%d [*a%d, *a%d]\n".formatted(i + 1, i + 1, i, i))
                                 .collect(Collectors.joining()))
                 .contains("at most 1,000,000 values"));
     }
 
-    private static String refusal(String text) {
+    private static String rejection(String text) {
         return String.valueOf(assertThrows(CliException.class, () -> read(text)).getMessage());
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsSocketTest {
     @Test
     void writesOfAllSizesComeBackWholeWhileKeysAreUpdated(@TempDir Path folder) throws Exception {
-        new SecureFolder(folder).init(List.of("localhost"), 1);
+        new SecureDirectory(folder).init(List.of("localhost"), 1);
         KeyFile own = KeyFile.read(folder.resolve("broker.pem"), "");
         SSLContext context = TlsContexts.of(
                 Optional.of(own.identity(own)),

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SharedPlugins {
     private final Installation installation;
-    private final Map<List<Path>, Plugins> byFolders = new ConcurrentHashMap<>();
+    private final Map<List<Path>, Plugins> byDirectories = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> warmedUp;
 
@@ -33,6 +33,6 @@ final class SharedPlugins {
     }
 
     Plugins of(Settings settings) {
-        return byFolders.computeIfAbsent(installation.pluginFolders(settings), Plugins::discover);
+        return byDirectories.computeIfAbsent(installation.pluginFolders(settings), Plugins::discover);
     }
 }

@@ -265,18 +265,18 @@ final class TestCluster {
 
     private static void await(String what, Condition condition) throws InterruptedException {
         long began = System.nanoTime();
-        String lastRefusal = "";
+        String lastRejection = "";
         while (System.nanoTime() - began < TIMEOUT.toNanos()) {
             try {
                 if (condition.holds()) {
                     return;
                 }
             } catch (RequestException e) {
-                lastRefusal = " (" + e.getMessage() + ")";
+                lastRejection = " (" + e.getMessage() + ")";
             }
             Thread.sleep(POLL.plusNanos((System.nanoTime() - began) / 100));
         }
         throw new IllegalStateException(
-                "timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what + lastRefusal);
+                "timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what + lastRejection);
     }
 }

@@ -19,11 +19,11 @@ import java.util.function.UnaryOperator;
  * <p>One host serves a JVM until it exits. It is thread-safe, and each command blocks until it is done.
  */
 public final class TestHost implements UnaryOperator<List<String>> {
-    private static final int LINES_OF_A_FAILED_START = 40;
+    private static final int FAILED_START_LOG_LINES = 40;
 
     private final SharedPlugins plugins;
     private final LogCapture logs = new LogCapture();
-    private final TemporaryFolders folders = new TemporaryFolders();
+    private final TemporaryDirectories folders = new TemporaryDirectories();
     private final Map<String, TestCluster> clusters = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
 
@@ -111,7 +111,7 @@ public final class TestHost implements UnaryOperator<List<String>> {
             throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace(" (on the command line)", ""), e);
         } catch (IllegalStateException | RequestException e) {
             List<String> lines = cluster.log().lines();
-            List<String> last = lines.subList(Math.max(0, lines.size() - LINES_OF_A_FAILED_START), lines.size());
+            List<String> last = lines.subList(Math.max(0, lines.size() - FAILED_START_LOG_LINES), lines.size());
             throw new IllegalStateException(e.getMessage() + "\n" + String.join("\n", last), e);
         } finally {
             if (!isStarted) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 final class TestNode implements AutoCloseable {
-    private static final long ANSWER_SECONDS = 30;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 30;
 
     /** Has all permissions, so that a test can manage a secured cluster. */
     private static final RequestContext TEST = new RequestContext("gokafka-test", "local").with(new Session() {
@@ -189,13 +189,16 @@ final class TestNode implements AutoCloseable {
         CompletableFuture<R> answer = LogCapture.as(
                 log, number, () -> listeners.requests().orElseThrow().submit(request, TEST));
         try {
-            return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return answer.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RequestException refusal ? refusal : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof RequestException rejection
+                    ? rejection
+                    : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
             answer.cancel(false);
             throw new RequestException(
-                    ErrorCode.TIMEOUT, "broker " + number + " did not respond within " + ANSWER_SECONDS + " s");
+                    ErrorCode.TIMEOUT,
+                    "broker " + number + " did not respond within " + RESPONSE_TIMEOUT_SECONDS + " s");
         }
     }
 

@@ -42,7 +42,7 @@ public final class BrokerProcess {
     private final Map<String, String> environment;
     private final Consumer<String> out;
     private final BiConsumer<Runnable, Duration> onStop;
-    private final CountDownLatch signalled = new CountDownLatch(1);
+    private final CountDownLatch signaled = new CountDownLatch(1);
 
     /**
      * Creates a broker that has not started yet.
@@ -77,12 +77,12 @@ public final class BrokerProcess {
         IdleCollections.start();
         HeapHeadroom.start();
         dataDirectory(config).ifPresent(data -> {
-            NewBroker.check(config, source, data);
+            EmptyBrokerGuard.check(config, source, data);
             new KafkaLeftovers(standIn.isPresent() ? Map.of() : environment)
                     .check(config.settings(), data, !Broker.isMember(data))
                     .forEach(warning -> log.log(System.Logger.Level.WARNING, warning));
             log.log(System.Logger.Level.INFO, "Configuration: {0}; data directory: {1}", source, data);
-            NewBroker.adviceOnNeighbours(config, data)
+            EmptyBrokerGuard.adviceOnNeighbors(config, data)
                     .ifPresent(advice -> log.log(System.Logger.Level.WARNING, advice));
         });
         MemoryLimit.current().ifPresent(limit -> limit.log(Runtime.getRuntime().maxMemory()));
@@ -120,7 +120,7 @@ public final class BrokerProcess {
             }
         }
         if (idles(broker)) {
-            RemovedBroker.idle(BrokerConfig.from(config.settings()).listeners().http(), signalled);
+            RemovedBroker.idle(BrokerConfig.from(config.settings()).listeners().http(), signaled);
         }
     }
 
@@ -130,7 +130,7 @@ public final class BrokerProcess {
 
     private void close(Broker broker) {
         log.log(System.Logger.Level.INFO, "Received SIGTERM, SIGINT (Ctrl-C) or SIGHUP; shutting down");
-        signalled.countDown();
+        signaled.countDown();
         broker.close();
     }
 

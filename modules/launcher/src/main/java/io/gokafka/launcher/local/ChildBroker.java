@@ -20,18 +20,18 @@ import java.util.function.Consumer;
 /** A broker in a child process. A thread forwards its output line by line until it exits. */
 final class ChildBroker {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final Node node;
     private final Process process;
     private final Thread output;
-    private final AtomicBoolean saidReady;
+    private final AtomicBoolean announcedReady;
 
-    private ChildBroker(Node node, Process process, Thread output, AtomicBoolean saidReady) {
+    private ChildBroker(Node node, Process process, Thread output, AtomicBoolean announcedReady) {
         this.node = node;
         this.process = process;
         this.output = output;
-        this.saidReady = saidReady;
+        this.announcedReady = announcedReady;
     }
 
     /**
@@ -51,14 +51,14 @@ final class ChildBroker {
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
-        AtomicBoolean saidReady = new AtomicBoolean();
+        AtomicBoolean announcedReady = new AtomicBoolean();
         Thread pump = Thread.ofVirtual()
                 .name("output-" + node.id())
                 .start(() -> pump(process, line -> {
                     output.accept(line);
-                    saidReady.compareAndSet(false, BrokerProcess.isReadyLine(line));
+                    announcedReady.compareAndSet(false, BrokerProcess.isReadyLine(line));
                 }));
-        return new ChildBroker(node, process, pump, saidReady);
+        return new ChildBroker(node, process, pump, announcedReady);
     }
 
     Node node() {
@@ -80,7 +80,7 @@ final class ChildBroker {
 
     /** Whether it serves requests. Its ready line is required too, because another process might respond at its address. */
     boolean isReady() {
-        return saidReady.get() && answersReady();
+        return announcedReady.get() && passesReadinessProbe();
     }
 
     /**
@@ -95,10 +95,10 @@ final class ChildBroker {
         if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             process.toHandle().destroyForcibly();
         }
-        output.join(LAST_WORDS);
+        output.join(OUTPUT_DRAIN_TIMEOUT);
     }
 
-    private boolean answersReady() {
+    private boolean passesReadinessProbe() {
         try {
             URI uri = URI.create("http://" + node.http() + "/health/ready");
             HttpURLConnection probe = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);

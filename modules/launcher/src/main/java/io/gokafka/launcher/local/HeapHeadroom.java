@@ -19,7 +19,7 @@ final class HeapHeadroom {
     private static final long BUSY_BYTES = 8 << 20;
 
     private static final long HEADROOM_BYTES = 128 << 20;
-    private static final int LARGEST_PERCENT = 75;
+    private static final int MAX_PERCENT = 75;
 
     /** The percentages of the heap that are free after a collection. */
     record Ratios(long least, long most) {
@@ -35,7 +35,7 @@ final class HeapHeadroom {
             if (allocated < BUSY_BYTES) {
                 return IDLE;
             }
-            long least = Math.clamp(100 * HEADROOM_BYTES / (live + HEADROOM_BYTES), IDLE.least, LARGEST_PERCENT);
+            long least = Math.clamp(100 * HEADROOM_BYTES / (live + HEADROOM_BYTES), IDLE.least, MAX_PERCENT);
             return new Ratios(least, Math.max(IDLE.most, least + 10));
         }
     }

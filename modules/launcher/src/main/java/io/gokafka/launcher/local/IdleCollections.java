@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 final class IdleCollections {
     private static final String OPTION = "G1PeriodicGCInterval";
-    private static final long LAUNCHERS_MILLIS = 20_000;
+    private static final long DEFAULT_INTERVAL_MILLIS = 20_000;
 
     /** G1 scans this much in about 0.1 s. */
-    private static final long BYTES_AN_INTERVAL = 64 << 20;
+    private static final long BYTES_PER_INTERVAL = 64 << 20;
 
     /** A heap this small has almost nothing left to return. */
     private static final long SMALL_HEAP_BYTES = 32 << 20;
@@ -31,7 +31,7 @@ final class IdleCollections {
         if (heapBytes <= SMALL_HEAP_BYTES) {
             return 0;
         }
-        return LAUNCHERS_MILLIS * Math.max(1, oldBytes / BYTES_AN_INTERVAL);
+        return DEFAULT_INTERVAL_MILLIS * Math.max(1, oldBytes / BYTES_PER_INTERVAL);
     }
 
     /** Empty unless the collector is G1. */
@@ -43,15 +43,15 @@ final class IdleCollections {
 
     private static void watch() {
         try {
-            Thread.sleep(LAUNCHERS_MILLIS); // sleep first, so that startup does not pay for this
+            Thread.sleep(DEFAULT_INTERVAL_MILLIS); // sleep first, so that startup does not pay for this
             HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             Optional<MemoryPoolMXBean> old = oldGeneration();
-            String set = Long.toString(LAUNCHERS_MILLIS);
+            String set = Long.toString(DEFAULT_INTERVAL_MILLIS);
             while (old.isPresent() && options.getVMOption(OPTION).getValue().equals(set)) {
                 set = Long.toString(intervalFor(
                         old.get().getUsage().getUsed(), Runtime.getRuntime().totalMemory()));
                 options.setVMOption(OPTION, set);
-                Thread.sleep(LAUNCHERS_MILLIS);
+                Thread.sleep(DEFAULT_INTERVAL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * <p>Not thread-safe, except for {@link #stop}.
  */
 public final class LocalCluster {
-    private static final Duration PROBE_EVERY = Duration.ofMillis(100);
-    private static final Duration BETWEEN_NOTES = Duration.ofSeconds(15);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
+    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(15);
     private static final Duration STOP = Duration.ofSeconds(30);
 
     private final Path launcher;
@@ -73,7 +73,7 @@ public final class LocalCluster {
     /** Reports each broker's exit, and returns after the last. */
     public void awaitEnd() {
         CompletableFuture.allOf(children.stream()
-                        .map(child -> child.ended().thenAccept(code -> tellEnd(child, code)))
+                        .map(child -> child.ended().thenAccept(code -> reportExit(child, code)))
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
     }
@@ -82,7 +82,7 @@ public final class LocalCluster {
     public List<Long> pids() {
         return nodes.stream()
                 .flatMap(node ->
-                        childrenNow().stream().filter(child -> child.node().equals(node)))
+                        currentChildren().stream().filter(child -> child.node().equals(node)))
                 .map(ChildBroker::pid)
                 .toList();
     }
@@ -92,7 +92,7 @@ public final class LocalCluster {
         synchronized (children) { // so that no broker starts after the list is taken
             stopping = true;
         }
-        List<ChildBroker> running = childrenNow();
+        List<ChildBroker> running = currentChildren();
         running.forEach(ChildBroker::stop);
         try {
             for (ChildBroker child : running) {
@@ -123,10 +123,10 @@ public final class LocalCluster {
     }
 
     private void awaitReady(List<Node> which) throws InterruptedException {
-        List<ChildBroker> waiting = new ArrayList<>(childrenNow());
+        List<ChildBroker> waiting = new ArrayList<>(currentChildren());
         waiting.removeIf(child -> !which.contains(child.node()));
         long began = nanos.getAsLong();
-        Duration nextNote = BETWEEN_NOTES;
+        Duration nextNote = NOTE_INTERVAL;
         while (true) {
             checkAlive();
             waiting.removeIf(ChildBroker::isReady);
@@ -139,15 +139,15 @@ public final class LocalCluster {
                 tell(
                         "cluster",
                         "still waiting for " + names + " after " + waited.toSeconds() + " s; press Ctrl-C to stop");
-                nextNote = waited.plus(BETWEEN_NOTES);
+                nextNote = waited.plus(NOTE_INTERVAL);
             }
-            Thread.sleep(PROBE_EVERY);
+            Thread.sleep(PROBE_INTERVAL);
         }
     }
 
     /** Checks all brokers, because one that has exited may be why another never becomes ready. */
     private void checkAlive() throws InterruptedException {
-        for (ChildBroker child : childrenNow()) {
+        for (ChildBroker child : currentChildren()) {
             if (!child.isAlive()) {
                 child.awaitEnd(Duration.ZERO); // its last lines come before the error
                 throw new LaunchException(child.node().id() + " exited with code "
@@ -157,7 +157,7 @@ public final class LocalCluster {
         }
     }
 
-    private void tellEnd(ChildBroker child, int code) {
+    private void reportExit(ChildBroker child, int code) {
         if (!stopping) {
             String how = code == 0
                     ? " stopped; the other brokers are still running"
@@ -171,7 +171,7 @@ public final class LocalCluster {
         err.println(who + " | " + line);
     }
 
-    private List<ChildBroker> childrenNow() {
+    private List<ChildBroker> currentChildren() {
         synchronized (children) {
             return List.copyOf(children);
         }

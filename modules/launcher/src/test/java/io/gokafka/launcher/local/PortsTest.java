@@ -31,9 +31,9 @@ class PortsTest {
                             "registry-addr=" + address,
                             node.arguments(List.of()).getLast()));
 
-            LaunchException refusal =
+            LaunchException rejection =
                     assertThrows(LaunchException.class, () -> Ports.check(Ports.withRegistry(NODES, port)));
-            assertTrue(String.valueOf(refusal.getMessage()).contains("127.0.0.1:" + port), refusal.getMessage());
+            assertTrue(String.valueOf(rejection.getMessage()).contains("127.0.0.1:" + port), rejection.getMessage());
         }
     }
 }

@@ -50,7 +50,7 @@ class StartAdviceTest {
     }
 
     private static Optional<String> advice(Map<String, String> flags, Path data) {
-        return NewBroker.adviceOnNeighbours(ConfigLoader.load(Optional.empty(), Map.of(), flags), data);
+        return EmptyBrokerGuard.adviceOnNeighbors(ConfigLoader.load(Optional.empty(), Map.of(), flags), data);
     }
 
     private Path member(String id) throws IOException {

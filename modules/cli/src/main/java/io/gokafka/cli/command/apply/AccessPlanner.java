@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Plans a file's users and ACLs. No step gives a user a permission that they lack both before and after the run. */
 record AccessPlanner(PlanContext context) {
-    private static final int ACLS_AT_ONCE = 1000;
+    private static final int ACL_BATCH_SIZE = 1000;
 
     /**
      * Passwords come last: a new user's deny rules must be in place before the first login, and a new password ends the caller's own
@@ -88,7 +88,7 @@ record AccessPlanner(PlanContext context) {
     }
 
     private static List<List<Acl>> batches(Stream<Acl> acls) {
-        return acls.gather(Gatherers.windowFixed(ACLS_AT_ONCE)).toList();
+        return acls.gather(Gatherers.windowFixed(ACL_BATCH_SIZE)).toList();
     }
 
     private Step add(Manifest.User user, List<Acl> acls, Set<Acl> revoked) {
@@ -123,7 +123,7 @@ record AccessPlanner(PlanContext context) {
     /** A client does not know the user name of its certificate or token, so every administrator is treated as the caller. */
     private boolean mayBePruned(Acl grant) {
         if (governsAcls(grant)) {
-            context.remarks()
+            context.notes()
                     .remains("--prune keeps the ACL '" + grant
                             + "' to avoid locking out an administrator; remove it with 'gokafka acls remove'");
         }
@@ -136,12 +136,12 @@ record AccessPlanner(PlanContext context) {
 
     private Optional<Step> password(Manifest.User user, boolean exists, List<String> deleted) {
         if (user.passwordFile().isEmpty() && !exists) {
-            context.remarks()
+            context.notes()
                     .remains(user.place() + ": user " + user.name()
                             + " has no password in this cluster; add password-file or run 'gokafka users create'");
         }
         if (user.passwordFile().isPresent() && exists && !context.options().setsPasswords()) {
-            context.remarks()
+            context.notes()
                     .cannotCheck(user.place() + ": the password of user " + user.name()
                             + " cannot be compared; use --set-passwords to apply the one from the file");
         }
@@ -153,7 +153,7 @@ record AccessPlanner(PlanContext context) {
                     }
                     String password = Step.checked(user.place(), () -> read(file));
                     ValueSlips.quotes(password)
-                            .ifPresent(advice -> context.remarks().warn(file + ": " + advice));
+                            .ifPresent(advice -> context.notes().warn(file + ": " + advice));
                     return exists
                             ? new Step(
                                     user.place(),

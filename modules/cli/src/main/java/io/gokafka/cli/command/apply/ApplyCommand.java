@@ -49,7 +49,7 @@ import java.util.function.Consumer;
                         quotas: {consumer_byte_rate: 10MiB}
                 """)
 public final class ApplyCommand extends ClientCommand {
-    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     @ParametersDelegate
     private final ApplyOptions options = new ApplyOptions();
@@ -78,25 +78,25 @@ public final class ApplyCommand extends ClientCommand {
     }
 
     private ExitCode apply(Manifest manifest, Invocation invocation) throws InterruptedException {
-        Remarks remarks = new Remarks(text -> invocation.err().println("warning: " + TerminalText.printable(text)));
-        try (GokafkaClient client = connection.connect(invocation, USUAL_TIMEOUT)) {
-            List<Step> steps = new Planner(client, connection, options, remarks)
+        PlanNotes notes = new PlanNotes(text -> invocation.err().println("warning: " + TerminalText.printable(text)));
+        try (GokafkaClient client = connection.connect(invocation, DEFAULT_TIMEOUT)) {
+            List<Step> steps = new Planner(client, connection, options, notes)
                     .plan(
                             manifest,
                             options.onlyShows()
                                     ? Duration.ZERO
-                                    : connection.timeout().orElse(USUAL_TIMEOUT));
+                                    : connection.timeout().orElse(DEFAULT_TIMEOUT));
             String cluster = connection.label(invocation, client);
             String changes = Amounts.plural(steps.size(), "change");
             List<DeletionRisk> risks =
                     steps.stream().flatMap(step -> step.risks().stream()).toList();
-            ApplyReport report = new ApplyReport(invocation.out(), output, steps, objections(steps), remarks);
+            ApplyReport report = new ApplyReport(invocation.out(), output, steps, forceReasons(steps), notes);
             if (steps.isEmpty()) {
-                report.summarise(
-                        cluster + " matches the file" + (remarks.isEmpty() ? "" : ", except as noted in the warnings")
+                report.summarize(
+                        cluster + " matches the file" + (notes.isEmpty() ? "" : ", except as noted in the warnings")
                                 + "; nothing was changed",
                         false);
-            } else if (options.onlyShows() || !report.objections().isEmpty()) {
+            } else if (options.onlyShows() || !report.forceReasons().isEmpty()) {
                 return show(
                         invocation,
                         report,
@@ -111,25 +111,25 @@ public final class ApplyCommand extends ClientCommand {
                                 .filter(step -> !step.risks().isEmpty())
                                 .flatMap(step -> step.lines().stream())
                                 .toList());
-                carryOut(steps, report::print);
-                report.summarise("made " + changes + " in " + cluster, true);
+                execute(steps, report::print);
+                report.summarize("made " + changes + " in " + cluster, true);
             }
         }
         return ExitCode.OK;
     }
 
-    private List<String> objections(List<Step> steps) {
+    private List<String> forceReasons(List<Step> steps) {
         return options.forces()
                 ? List.of()
                 : steps.stream()
-                        .flatMap(step -> step.objections().stream().map(why -> step.place() + ": " + why))
+                        .flatMap(step -> step.forceReasons().stream().map(why -> step.place() + ": " + why))
                         .toList();
     }
 
     private ExitCode show(Invocation invocation, ApplyReport report, String summary) {
         report.steps().forEach(report::print);
-        report.summarise(summary, false);
-        report.objections()
+        report.summarize(summary, false);
+        report.forceReasons()
                 .forEach(why -> invocation
                         .err()
                         .println("gokafka: requires 'gokafka apply --force': " + TerminalText.printable(why)));
@@ -140,7 +140,7 @@ public final class ApplyCommand extends ClientCommand {
     }
 
     /** Each step is printed once it is done, so the output is accurate even if the run is killed. */
-    private static void carryOut(List<Step> steps, Consumer<Step> onDone) {
+    private static void execute(List<Step> steps, Consumer<Step> onDone) {
         for (int done = 0; done < steps.size(); done++) {
             Step step = steps.get(done);
             try {

@@ -8,14 +8,14 @@ import java.util.Collection;
 import java.util.List;
 
 /** Prints a plan and its outcome as text or JSON. Not thread-safe. */
-record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<String> objections, Remarks remarks) {
+record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<String> forceReasons, PlanNotes notes) {
     void print(Step step) {
         if (!output.isJson()) {
             write(() -> step.lines().forEach(line -> out.line(TerminalText.printable(line))));
         }
     }
 
-    void summarise(String text, boolean hasChanged) {
+    void summarize(String text, boolean hasChanged) {
         write(() -> output.showLine(
                 out,
                 text,
@@ -23,9 +23,9 @@ record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<Stri
                         hasChanged,
                         steps.size(),
                         steps.stream().flatMap(step -> step.lines().stream()).toList(),
-                        objections,
-                        remarks.remaining(),
-                        remarks.unchecked())));
+                        forceReasons,
+                        notes.remaining(),
+                        notes.unchecked())));
     }
 
     private void write(Runnable writing) {

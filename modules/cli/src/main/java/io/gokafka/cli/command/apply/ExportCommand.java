@@ -130,7 +130,7 @@ public final class ExportCommand implements Command {
                         topic.name(),
                         Optional.of(topic.partitions().size()),
                         Optional.of(topic.replicationFactor()).filter(factor -> factor <= brokers),
-                        userSettings(live.settingsOf(topic, doubt -> err.println("warning: " + doubt))),
+                        userSettings(live.settingsOf(topic, hint -> err.println("warning: " + hint))),
                         Map.of()));
     }
 

@@ -49,16 +49,16 @@ record LimitPlanner(PlanContext context) {
         context.keepsOthers(
                 "limits", others.keySet().stream().map(LimitPlanner::name).toList());
         return checkTopics(manifest, changes)
-                .map(objection -> new Steps(List.of(), withObjection(steps, objection)))
+                .map(forceReason -> new Steps(List.of(), withForceReason(steps, forceReason)))
                 .orElseGet(() -> new Steps(steps, List.of()));
     }
 
-    private static List<Step> withObjection(List<Step> steps, String objection) {
+    private static List<Step> withForceReason(List<Step> steps, String forceReason) {
         List<Step> all = new ArrayList<>(steps);
         Step first = all.getFirst();
-        List<String> objections =
-                Stream.concat(first.objections().stream(), Stream.of(objection)).toList();
-        all.set(0, new Step(first.place(), first.lines(), objections, first.risks(), first.action()));
+        List<String> forceReasons = Stream.concat(first.forceReasons().stream(), Stream.of(forceReason))
+                .toList();
+        all.set(0, new Step(first.place(), first.lines(), forceReasons, first.risks(), first.action()));
         return all;
     }
 
@@ -83,22 +83,22 @@ record LimitPlanner(PlanContext context) {
     private Step step(Place place, AlterPrefixLimits change, Optional<DescribePrefixLimits.Prefix> now) {
         String name = name(change.prefix());
         List<String> lines = new ArrayList<>(List.of((now.isEmpty() ? "+" : "~") + " limits of " + name));
-        List<String> objections = new ArrayList<>();
+        List<String> forceReasons = new ArrayList<>();
         new TreeMap<>(change.set()).forEach((kind, value) -> lines.add(line(kind, limitsOf(now), kind.text(value))));
         for (PrefixLimit kind : change.remove()) {
             lines.add(line(kind, limitsOf(now), "not set"));
-            objections.add(name + " would lose the limit " + kind.key());
+            forceReasons.add(name + " would lose the limit " + kind.key());
         }
-        LimitText.doubts(change.set()).forEach(doubt -> context.remarks().warn(place + ": " + doubt));
+        LimitText.warnings(change.set()).forEach(hint -> context.notes().warn(place + ": " + hint));
         // An operator may have raised the limit in an emergency.
         now.filter(use -> !use.isFull()
                         && use.bytes() >= change.set().getOrDefault(PrefixLimit.MAX_BYTES, Long.MAX_VALUE))
-                .ifPresent(use -> objections.add(
+                .ifPresent(use -> forceReasons.add(
                         name + " stores " + Amounts.bytes(use.bytes()) + ", so it would reject new records"));
         return new Step(
                 place,
                 lines,
-                objections,
+                forceReasons,
                 List.of(),
                 () -> context.client().access().alterPrefixLimits(change));
     }
@@ -130,7 +130,7 @@ record LimitPlanner(PlanContext context) {
             if (e.code() != ErrorCode.CLUSTER_DENIED) {
                 throw e;
             }
-            context.remarks()
+            context.notes()
                     .cannotCheck(
                             "you do not have permission to describe the cluster, so the topics were not checked against the file's limits");
             return Optional.empty();

@@ -36,12 +36,12 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
         return new LiveState(client, topics);
     }
 
-    /** A topic's own settings, formatted as the brokers describe them. {@code doubts} is called if some of them may be inherited. */
-    Map<String, String> settingsOf(Metadata.Topic topic, Consumer<String> doubts) {
+    /** A topic's own settings, formatted as the brokers describe them. {@code warnings} is called if some of them may be inherited. */
+    Map<String, String> settingsOf(Metadata.Topic topic, Consumer<String> warnings) {
         return OwnSettings.of(
                 new ClientAccess(client),
                 topic,
-                () -> doubts.accept("topic " + topic.name() + " may be inheriting its "
+                () -> warnings.accept("topic " + topic.name() + " may be inheriting its "
                         + OwnSettings.AMBIGUOUS.stream()
                                 .filter(topic.configs()::containsKey)
                                 .collect(Collectors.joining(" and "))

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The cluster, flags and rules that all planners share. Thread-safe. */
-record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
+record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions options, PlanNotes notes) {
     GokafkaClient client() {
         return live.client();
     }
@@ -45,7 +45,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
                     if (!options.onlyShows()) {
                         throw denial;
                     }
-                    remarks.cannotCheck(
+                    notes.cannotCheck(
                             "you do not have permission to make the changes marked as unchecked, so the brokers did not validate them");
                     onDenied.run();
                 })
@@ -55,14 +55,14 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
     /** Whether to remove something that is not in the file. Only {@code --prune-all} does; {@code --prune} reports that it is kept. */
     boolean removes(Place place, String what) {
         if (options.prunes() && !options.prunesAll()) {
-            remarks.remains(place + ": --prune keeps " + what + "; use --prune-all to remove it");
+            notes.remains(place + ": --prune keeps " + what + "; use --prune-all to remove it");
         }
         return options.prunesAll();
     }
 
     /** Reports something that is not in the file, and that only another command can remove. */
     void keeps(Place place, String what, String command) {
-        remarks.remains(place + ": --prune keeps " + what + "; change it with 'gokafka " + command + "'");
+        notes.remains(place + ": --prune keeps " + what + "; change it with 'gokafka " + command + "'");
     }
 
     /** Reads a section that the file omits, so that {@code --prune} can report what it keeps. Empty if the cluster has no such section. */
@@ -72,7 +72,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
         } catch (RequestException e) {
             switch (e.code()) {
                 case CLUSTER_DENIED ->
-                    remarks.cannotCheck("you do not have permission to read the cluster's " + section
+                    notes.cannotCheck("you do not have permission to read the cluster's " + section
                             + ", so --prune cannot report which ones would be kept");
                 case SECURITY_DISABLED -> {}
                 default -> throw e;
@@ -87,7 +87,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
      */
     void keepsOthers(String section, Collection<String> owners) {
         if (options.prunes() && !owners.isEmpty()) {
-            remarks.remains("--prune keeps the " + section + " of " + Remarks.some(owners)
+            notes.remains("--prune keeps the " + section + " of " + PlanNotes.some(owners)
                     + " (not in the file); to remove them, list their owners without any " + section
                     + " and use --prune-all");
         }

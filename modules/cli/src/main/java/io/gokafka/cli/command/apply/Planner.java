@@ -17,28 +17,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Plans a whole file without changing anything. Throws {@link CliException} at the first part that the cluster would reject. */
-record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions options, PlanNotes notes) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Returns the steps in order. Waits up to {@code timeout} for the brokers that new topics need. */
     List<Step> plan(Manifest manifest, Duration timeout) throws InterruptedException {
         Metadata.Result cluster = client.brokers().cluster();
         manifest.target().ifPresent(target -> target.check(cluster.clusterName(), cluster.clusterId()));
         MajorityHint.of(cluster)
-                .ifPresent(cause -> remarks.cannotCheck("the comparison may be based on stale state: " + cause));
+                .ifPresent(cause -> notes.cannotCheck("the comparison may be based on stale state: " + cause));
         LiveState live = LiveState.of(client);
-        new ScheduleTargets(manifest, live, remarks::warn).check();
+        new ScheduleTargets(manifest, live, notes::warn).check();
         manifest.topics()
                 .forEach(topic -> topic.settings()
                         .forEach((name, value) -> SettingValues.doubt(name, value)
-                                .ifPresent(doubt -> remarks.warn(topic.place() + ": " + doubt))));
+                                .ifPresent(hint -> notes.warn(topic.place() + ": " + hint))));
         int replicas = manifest.topics().stream()
                 .filter(topic -> !live.topics().containsKey(topic.name()))
                 .mapToInt(topic -> topic.replicationFactor().orElse(1))
                 .max()
                 .orElse(1);
         awaitBrokers(replicas, timeout);
-        PlanContext context = new PlanContext(live, connection, options, remarks);
+        PlanContext context = new PlanContext(live, connection, options, notes);
         LimitPlanner.Steps limits = new LimitPlanner(context).plan(manifest);
         List<Step> steps = Stream.of(
                         limits.first(),
@@ -61,9 +61,9 @@ record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions 
         Deadline deadline = Deadline.in(timeout);
         for (int look = 0; wanted > 1 && client.brokers().list().size() < wanted && !deadline.passed(); look++) {
             if (look == 0) {
-                remarks.warn("the file requires " + wanted + " brokers; waiting up to " + Amounts.span(timeout));
+                notes.warn("the file requires " + wanted + " brokers; waiting up to " + Amounts.span(timeout));
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

@@ -77,7 +77,7 @@ record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
         if (!found.pruning().changes().isEmpty()) {
             var _ = cluster.validate(new AlterGroupConfig(name, found.changes(), false, true));
         }
-        checkLetters(found.setup().letters());
+        checkDeadLetters(found.setup().letters());
         List<String> lines = new ArrayList<>(List.of((found.setup().isNew() ? "+" : "~") + " queue " + name));
         found.added().forEach(topic -> lines.add("    jobs in topic " + topic));
         List<String> dropped = found.pruning().topics();
@@ -89,31 +89,31 @@ record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
             lines.add("    creates topic " + topic);
         });
         found.changes().forEach(change -> line(change, found.own()).ifPresent(lines::add));
-        return new Step(found.queue().place(), lines, objections(found), List.of(), () -> carryOut(found));
+        return new Step(found.queue().place(), lines, forceReasons(found), List.of(), () -> execute(found));
     }
 
-    private static List<String> objections(Comparison found) {
+    private static List<String> forceReasons(Comparison found) {
         String name = found.queue().name();
-        List<String> objections = new ArrayList<>();
+        List<String> forceReasons = new ArrayList<>();
         found.pruning()
                 .topics()
-                .forEach(topic -> objections.add(
+                .forEach(topic -> forceReasons.add(
                         "the workers of queue " + name + " could lose access to the jobs waiting in topic " + topic));
         boolean prunesOrder = found.pruning().changes().stream()
                 .anyMatch(change -> change.name().equals(QueueKeys.ORDERING));
         if (prunesOrder && QueueKeys.isOrdered(found.own())) {
-            objections.add("queue " + name + " would no longer be ordered by key");
+            forceReasons.add("queue " + name + " would no longer be ordered by key");
         }
-        return objections;
+        return forceReasons;
     }
 
-    private void carryOut(Comparison found) {
+    private void execute(Comparison found) {
         Manifest.Queue queue = found.queue();
         found.topics()
                 .forEach(topic -> new QueueSetup(context.client(), queue.name())
                         .run(Optional.of(topic), Optional.empty(), queue.settings())
                         .warnings()
-                        .forEach(context.remarks()::warn));
+                        .forEach(context.notes()::warn));
         if (!found.pruning().changes().isEmpty()) {
             context.client()
                     .groups()
@@ -134,11 +134,11 @@ record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
                                 .orElse("not set"));
     }
 
-    private void checkLetters(String letters) {
+    private void checkDeadLetters(String letters) {
         declared(letters)
                 .filter(topic -> !context.live().topics().containsKey(letters)
                         && !topic.settings().containsKey("retention.ms"))
-                .ifPresent(topic -> context.remarks()
+                .ifPresent(topic -> context.notes()
                         .warn(topic.place() + ": the default retention will delete the dead letters in " + letters
                                 + "; set 'retention.ms: -1' to keep them"));
         String unsaid = Boolean.toString(context.live().topics().containsKey(letters));

@@ -24,7 +24,7 @@ record QuotaPlanner(PlanContext context) {
         for (Manifest.Quota quota : quotas) {
             if (quota.limits().isEmpty() && !context.options().prunes()) {
                 throw quota.place()
-                        .mistake("without --prune-all, a quota must set at least one of "
+                        .error("without --prune-all, a quota must set at least one of "
                                 + Stream.of(QuotaType.values())
                                         .map(QuotaType::key)
                                         .collect(Collectors.joining(", ")));

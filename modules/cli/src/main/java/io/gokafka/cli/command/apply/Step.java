@@ -12,9 +12,9 @@ import java.util.function.Supplier;
  * One planned change.
  *
  * @param lines the change as a diff; the first line begins with +, ~ or -
- * @param objections why the change needs {@code --force}
+ * @param forceReasons why the change needs {@code --force}
  */
-record Step(Place place, List<String> lines, List<String> objections, List<DeletionRisk> risks, Runnable action) {
+record Step(Place place, List<String> lines, List<String> forceReasons, List<DeletionRisk> risks, Runnable action) {
     private static final String UNCHECKED = " (unchecked)";
 
     Step(Place place, List<String> lines, Runnable action) {
@@ -28,7 +28,7 @@ record Step(Place place, List<String> lines, List<String> objections, List<Delet
                 lines.stream()
                         .map(line -> line.startsWith(" ") ? line : line + UNCHECKED)
                         .toList(),
-                objections,
+                forceReasons,
                 risks,
                 action);
     }

@@ -79,7 +79,7 @@ record TopicPlanner(PlanContext context) {
 
     private Optional<Step> alter(Manifest.Topic wanted, Metadata.Topic now) {
         checkLayout(wanted, now);
-        Map<String, String> own = new TreeMap<>(context.live().settingsOf(now, context.remarks()::cannotCheck));
+        Map<String, String> own = new TreeMap<>(context.live().settingsOf(now, context.notes()::cannotCheck));
         // The brokers describe 1KiB as 1024, and this program cannot convert a plugin's value. The metadata has the
         // value as it was set.
         for (String name : wanted.unknown().keySet()) {
@@ -95,7 +95,7 @@ record TopicPlanner(PlanContext context) {
             return Optional.empty();
         }
         if (more.isPresent()) {
-            new OrderWarnings(context.client()).ofAddedPartitions(now.name()).forEach(context.remarks()::warn);
+            new OrderWarnings(context.client()).ofAddedPartitions(now.name()).forEach(context.notes()::warn);
         }
         return Optional.of(context.validated(cluster -> alter(cluster, wanted.place(), now, changes, more)));
     }
@@ -106,14 +106,14 @@ record TopicPlanner(PlanContext context) {
         SettingsPreview preview = SettingsPreview.ofTopic(cluster, name, changes);
         List<String> lines = new ArrayList<>(List.of("~ topic " + name));
         preview.differences().forEach(each -> lines.add("    " + each.text()));
-        List<String> objections = objections(name, preview);
+        List<String> forceReasons = forceReasons(name, preview);
         more.ifPresent(total -> {
             var _ = cluster.validate(new CreatePartitions(name, total, List.of(), true));
             lines.add("    partitions: " + now.partitions().size() + " -> " + total);
-            objections.add(
+            forceReasons.add(
                     "adding partitions changes the key-to-partition mapping of topic " + name + ". " + FIRST_USE);
         });
-        return new Step(place, lines, objections, preview.risks(), () -> {
+        return new Step(place, lines, forceReasons, preview.risks(), () -> {
             if (!changes.isEmpty()) {
                 context.client().topics().alterSettings(name, changes);
             }
@@ -136,7 +136,7 @@ record TopicPlanner(PlanContext context) {
                 });
         if (wanted.replicationFactor().isPresent()
                 && now.partitions().stream().anyMatch(each -> each.replicas().size() < now.replicationFactor())) {
-            context.remarks()
+            context.notes()
                     .remains(wanted.place() + ": topic " + now.name() + " has partitions with fewer than "
                             + now.replicationFactor() + " replicas; see 'gokafka topics describe " + now.name() + "'");
         }
@@ -173,23 +173,23 @@ record TopicPlanner(PlanContext context) {
                 .anyMatch(each -> each.name().equals(setting) && each.before().equals("true"));
     }
 
-    private static List<String> objections(String topic, SettingsPreview preview) {
-        List<String> objections = new ArrayList<>();
+    private static List<String> forceReasons(String topic, SettingsPreview preview) {
+        List<String> forceReasons = new ArrayList<>();
         if (!preview.risks().isEmpty()) {
-            objections.add("the new settings could delete records from topic " + topic);
+            forceReasons.add("the new settings could delete records from topic " + topic);
         }
         if (switchesOff(preview, ScheduledRecords.PAUSED)) {
-            objections.add("topic " + topic + " would be unpaused and deliver its due records");
+            forceReasons.add("topic " + topic + " would be unpaused and deliver its due records");
         }
         if (switchesOff(preview, TopicSetting.DELETION_PROTECTION)) {
-            objections.add("topic " + topic + " would lose its deletion protection");
+            forceReasons.add("topic " + topic + " would lose its deletion protection");
         }
         if (preview.differences().stream()
                 .anyMatch(each -> each.name().equals(TopicSetting.DELIVERY_DELAY)
                         && Long.parseLong(each.after()) < Long.parseLong(each.before()))) {
-            objections.add("a shorter delay would deliver the waiting records of topic " + topic
+            forceReasons.add("a shorter delay would deliver the waiting records of topic " + topic
                     + " early and start their retention period");
         }
-        return objections;
+        return forceReasons;
     }
 }

@@ -20,26 +20,26 @@ record UnknownSettings(LiveState live, Manifest.Topic topic) {
         try {
             step = planning.get();
         } catch (CliException e) {
-            if (e.getCause() instanceof RequestException refusal && refusal.code() == ErrorCode.INVALID_CONFIG) {
-                blameLine(String.valueOf(refusal.getMessage()));
+            if (e.getCause() instanceof RequestException rejection && rejection.code() == ErrorCode.INVALID_CONFIG) {
+                blameLine(String.valueOf(rejection.getMessage()));
             }
             throw e;
         }
         if (!topic.unknown().isEmpty() && step.filter(Step::isUnchecked).isPresent()) {
-            describedNames().ifPresent(this::refuseOthers);
+            describedNames().ifPresent(this::rejectOthers);
         }
         return step;
     }
 
-    private void blameLine(String refusal) {
+    private void blameLine(String rejection) {
         topic.unknown().forEach((name, place) -> {
-            if (refusal.contains("setting '" + name + "'")) {
-                throw place.mistake(refusal);
+            if (rejection.contains("setting '" + name + "'")) {
+                throw place.error(rejection);
             }
         });
     }
 
-    private void refuseOthers(List<String> known) {
+    private void rejectOthers(List<String> known) {
         topic.unknown().forEach((name, place) -> {
             if (!known.contains(name)) {
                 var _ = place.parsed(() -> TopicSetting.named(name));

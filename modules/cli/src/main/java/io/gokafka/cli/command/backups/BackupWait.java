@@ -16,7 +16,7 @@ record BackupWait(Invocation invocation, GokafkaClient client) {
     /** Includes the time that the brokers wait for the store. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** Most problems, such as a leader change, clear up before they are worth reporting. */
     private static final Duration QUIET = Duration.ofSeconds(5);
@@ -29,7 +29,7 @@ record BackupWait(Invocation invocation, GokafkaClient client) {
             throws InterruptedException {
         Progress progress = newProgress(invocation);
         String problem = "";
-        Duration tellAt = Duration.ZERO;
+        Duration printAt = Duration.ZERO;
         try {
             while (true) {
                 DescribeBackups.Result state = client.backups().describe();
@@ -41,13 +41,13 @@ record BackupWait(Invocation invocation, GokafkaClient client) {
                 progress.update(what, now.bytes(), now.totalBytes());
                 if (!now.problem().equals(problem)) {
                     problem = now.problem();
-                    tellAt = progress.elapsed().plus(QUIET);
-                } else if (!problem.isEmpty() && progress.elapsed().compareTo(tellAt) >= 0) {
+                    printAt = progress.elapsed().plus(QUIET);
+                } else if (!problem.isEmpty() && progress.elapsed().compareTo(printAt) >= 0) {
                     progress.end();
                     invocation.err().println("waiting: " + TerminalText.printable(problem));
-                    tellAt = tellAt.plusMinutes(1);
+                    printAt = printAt.plusMinutes(1);
                 }
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             }
         } finally {
             progress.end();
@@ -55,6 +55,6 @@ record BackupWait(Invocation invocation, GokafkaClient client) {
     }
 
     static Progress newProgress(Invocation invocation) {
-        return new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
+        return new Progress(invocation.err(), Terminal.errorIsTerminal(), System::nanoTime);
     }
 }

@@ -52,7 +52,7 @@ public final class BrokersAlterCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) {
         Optional<BrokerId> broker = BrokerIds.optionalId(invocation);
         List<Change> changes = settings.changes();
-        settings.warnOfSlips(invocation);
+        settings.warnOfMissingUnits(invocation);
         try (GokafkaClient client = connection.connect(invocation)) {
             List<DescribeConfig.Entry> known = client.brokers().settings(Optional.empty());
             changes.forEach(change -> check(invocation, change, known));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
                 finishes, `--wait` waits up to 15 s more for the preferred leaders to take over.
                 """)
 public final class BrokersBalanceCommand extends ClientCommand {
-    private static final Duration LOOK = Duration.ofMillis(500);
-    private static final Duration LEADERS_FOLLOW = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration LEADER_CHANGE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration REPORT = Duration.ofSeconds(5);
 
     @Parameter(names = "--dry-run", order = 1, description = "Show the plan and its size without moving anything")
@@ -71,7 +71,7 @@ public final class BrokersBalanceCommand extends ClientCommand {
             Balance balance = client.balance();
             change(balance);
             DescribeBalance.Result state =
-                    dryRun ? balance.dryRun() : waits ? awaitRest(balance, invocation) : balance.describe();
+                    dryRun ? balance.dryRun() : waits ? awaitIdle(balance, invocation) : balance.describe();
             if (waits) {
                 awaitLeaders(client);
             }
@@ -113,12 +113,12 @@ public final class BrokersBalanceCommand extends ClientCommand {
 
     /** Leadership moves to the preferred leaders a few seconds later, unless the brokers' settings disable that. */
     private static void awaitLeaders(GokafkaClient client) throws InterruptedException {
-        Deadline deadline = Deadline.in(LEADERS_FOLLOW);
+        Deadline deadline = Deadline.in(LEADER_CHANGE_TIMEOUT);
         while (!deadline.passed()
                 && client.brokers().cluster().topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .anyMatch(BrokersBalanceCommand::awaitsPreferredLeader)) {
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -130,7 +130,7 @@ public final class BrokersBalanceCommand extends ClientCommand {
     }
 
     /** Fails if rebalancing cannot finish without an operator. */
-    private static DescribeBalance.Result awaitRest(Balance balance, Invocation invocation)
+    private static DescribeBalance.Result awaitIdle(Balance balance, Invocation invocation)
             throws InterruptedException {
         for (long looks = 0; ; looks++) {
             DescribeBalance.Result state = balance.describe();
@@ -145,11 +145,11 @@ public final class BrokersBalanceCommand extends ClientCommand {
                         "rebalancing is on hold while a broker is drained; run 'gokafka brokers drain "
                                 + state.drained().getFirst() + " --cancel'");
             }
-            if (looks % REPORT.dividedBy(LOOK) == 0) {
+            if (looks % REPORT.dividedBy(POLL_INTERVAL) == 0) {
                 invocation.err().println(BalanceViews.summary(state));
                 state.attention().forEach(invocation.err()::println);
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
                 re-replicated however long it is down. It stays drained across restarts until you pass `--cancel`.
                 """)
 public final class BrokersDrainCommand extends ClientCommand {
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** The command gives up if no leader moves for this long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -46,8 +46,8 @@ public final class BrokersDrainCommand extends ClientCommand {
      * @param movable the groups that have another voter, including the metadata group
      * @param alone the partitions that have no other replica
      */
-    private record Led(long movable, long alone) {
-        static Led by(BrokerId id, Metadata.Result cluster, List<ListReassignments.Reassignment> moves) {
+    private record Leadership(long movable, long alone) {
+        static Leadership by(BrokerId id, Metadata.Result cluster, List<ListReassignments.Reassignment> moves) {
             // A reassignment's new replica cannot lead until it has caught up.
             Set<TopicPartition> movedFromOne = moves.stream()
                     .filter(move -> move.replicas().size() - move.adding().size() == 1)
@@ -71,7 +71,7 @@ public final class BrokersDrainCommand extends ClientCommand {
             boolean leadsMetadata = isAlive
                     && cluster.metadataLeader().equals(Optional.of(id))
                     && cluster.metadataVoters().size() > 1;
-            return new Led(led - alone + (leadsMetadata ? 1 : 0), alone);
+            return new Leadership(led - alone + (leadsMetadata ? 1 : 0), alone);
         }
     }
 
@@ -91,11 +91,12 @@ public final class BrokersDrainCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    private static Led awaitHandover(GokafkaClient client, BrokerId id) throws InterruptedException {
+    private static Leadership awaitHandover(GokafkaClient client, BrokerId id) throws InterruptedException {
         long fewest = Long.MAX_VALUE;
         Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
-            Led led = Led.by(id, client.brokers().cluster(), client.partitions().moving());
+            Leadership led = Leadership.by(
+                    id, client.brokers().cluster(), client.partitions().moving());
             if (led.movable() == 0) {
                 return led;
             }
@@ -108,7 +109,7 @@ public final class BrokersDrainCommand extends ClientCommand {
                                 + Amounts.plural(led.movable(), "partition")
                                 + ". Their other replicas are down, drained, unreachable or lagging; check 'gokafka status' before you stop the broker");
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

@@ -38,7 +38,7 @@ public final class BrokersListCommand extends ClientCommand {
             warnOfOpenPorts(invocation, levels.brokers());
             noteHold(invocation, levels);
             if (!levels.brokers().isEmpty()) { // empty if the user may not describe the cluster
-                outages.unanswered(
+                outages.noResponse(
                         "broker",
                         cluster.brokers().stream()
                                 .filter(BrokerInfo::alive)

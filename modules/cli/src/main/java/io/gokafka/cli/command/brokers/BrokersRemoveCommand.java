@@ -71,7 +71,7 @@ public final class BrokersRemoveCommand extends ClientCommand {
                 client.brokers().remove(id);
                 return;
             } catch (OperationTimeoutException e) {
-                if (connection.timeout().isPresent() || !progress.takeAdvance()) {
+                if (connection.timeout().isPresent() || !progress.takeProgress()) {
                     throw e;
                 }
             }

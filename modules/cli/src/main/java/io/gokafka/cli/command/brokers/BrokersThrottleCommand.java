@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
                 override.
                 """)
 public final class BrokersThrottleCommand extends ClientCommand {
-    private static final long USUAL_RATE = 32 << 20;
+    private static final long DEFAULT_RATE = 32 << 20;
 
     @Parameter(
             names = "--rate",
@@ -77,7 +77,7 @@ public final class BrokersThrottleCommand extends ClientCommand {
                 case null -> OptionalLong.empty();
                 case "default" -> OptionalLong.of(AlterThrottle.REMOVE);
                 case "unlimited" -> OptionalLong.of(Long.MAX_VALUE);
-                default -> OptionalLong.of(positive(Quantities.bytes(text.replaceFirst("/s$", ""), USUAL_RATE)));
+                default -> OptionalLong.of(positive(Quantities.bytes(text.replaceFirst("/s$", ""), DEFAULT_RATE)));
             };
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw CliException.usage(flag + ": " + e.getMessage() + "; 'unlimited' and 'default' are also accepted");

@@ -20,7 +20,7 @@ import java.time.Duration;
                 remaining time, the five longest queues, lost jobs, and anything that needs attention.
                 """)
 public final class StatusCommand extends ClientCommand {
-    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     @Parameter(names = "--watch", order = 1, description = "Refresh every two seconds until Ctrl-C")
@@ -36,7 +36,7 @@ public final class StatusCommand extends ClientCommand {
             name = client.brokers().cluster().clusterName();
             show(invocation.out(), client.brokers().status());
             while (watch) {
-                Thread.sleep(EVERY);
+                Thread.sleep(INTERVAL);
                 showAgain(invocation, client);
             }
         }
@@ -54,7 +54,7 @@ public final class StatusCommand extends ClientCommand {
 
     private void show(Output out, DescribeStatus.Result status) {
         if (watch && !output.isJson()) {
-            out.text(Terminal.outputIsScreen() ? CLEAR_SCREEN : "\n");
+            out.text(Terminal.outputIsTerminal() ? CLEAR_SCREEN : "\n");
         }
         output.showLine(
                 out,

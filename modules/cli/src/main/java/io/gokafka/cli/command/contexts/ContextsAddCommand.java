@@ -3,11 +3,11 @@ package io.gokafka.cli.command.contexts;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.HostPort;
-import io.gokafka.cli.command.shared.ChosenCluster;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
+import io.gokafka.cli.command.shared.SelectedCluster;
 import io.gokafka.cli.context.ContextText;
 import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.CliException;
@@ -58,7 +58,7 @@ public final class ContextsAddCommand implements Command {
             throw CliException.usage("context '" + name + "' already exists; choose another name or add --replace");
         }
         List<HostPort> addresses = bootstrap != null
-                ? ChosenCluster.addresses("--bootstrap-server", bootstrap)
+                ? SelectedCluster.addresses("--bootstrap-server", bootstrap)
                 : Optional.ofNullable(properties)
                         .map(ClientConfig::bootstrapServersOf)
                         .orElse(List.of());

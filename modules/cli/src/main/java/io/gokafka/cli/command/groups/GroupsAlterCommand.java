@@ -18,7 +18,7 @@ import java.util.Map;
         details = "The group does not have to exist yet.")
 public final class GroupsAlterCommand extends ClientCommand {
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-    private static final String USUAL_PREFIX = "dlq.";
+    private static final String DEFAULT_PREFIX = "dlq.";
 
     @ParametersDelegate
     private final SettingOptions settings = new SettingOptions();
@@ -41,11 +41,11 @@ public final class GroupsAlterCommand extends ClientCommand {
      */
     private static void warnOfPrefix(Invocation invocation, Change change) {
         String topic = change.value().orElse("").strip();
-        if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(USUAL_PREFIX)) {
+        if (change.name().equals(DEAD_LETTER_TOPIC) && !topic.isEmpty() && !topic.startsWith(DEFAULT_PREFIX)) {
             invocation
                     .err()
                     .println(
-                            "warning: dead-letter topic '" + topic + "' does not start with '" + USUAL_PREFIX
+                            "warning: dead-letter topic '" + topic + "' does not start with '" + DEFAULT_PREFIX
                                     + "'. Dead-letter records will be held back unless the brokers' dead-letter-topic-prefix allows this name");
         }
     }

@@ -34,7 +34,7 @@ public final class GroupsDescribeCommand extends ClientCommand {
             if (group.type() == GroupType.SHARE) {
                 QueueViews.Queue queue = ShareGroups.describe(client, group);
                 output.showLine(invocation.out(), QueueViews.text(queue).stripTrailing(), () -> QueueJson.of(queue));
-                outages.unanswered(queue.partitions().stream());
+                outages.noResponse(queue.partitions().stream());
                 return ExitCode.OK;
             }
             List<GroupViews.Row> rows = new LagReader(client).rows(group);
@@ -45,7 +45,7 @@ public final class GroupsDescribeCommand extends ClientCommand {
                 invocation.out().text(GroupViews.members(group).render() + "\n");
             }
             output.show(invocation.out(), () -> GroupViews.table(rows), () -> GroupJson.withOffsets(group, rows));
-            outages.unanswered(
+            outages.noResponse(
                     "partition",
                     rows.stream().filter(row -> row.end().isEmpty()).map(GroupViews.Row::partition));
         }

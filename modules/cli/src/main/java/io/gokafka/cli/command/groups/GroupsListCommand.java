@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
                 `share` group is [a work queue](docs/guides/queues.md).
                 """)
 public final class GroupsListCommand extends ClientCommand {
-    private static final Duration FOR_LAG = Duration.ofSeconds(15);
+    private static final Duration LAG_TIMEOUT = Duration.ofSeconds(15);
 
     @Parameter(
             names = "--no-lag",
@@ -58,13 +58,13 @@ public final class GroupsListCommand extends ClientCommand {
 
     private List<Row> withLag(
             Invocation invocation, OutageWarnings outages, LagReader reader, List<ListGroups.Group> groups) {
-        Deadline deadline = Deadline.in(connection.timeout().orElse(FOR_LAG));
+        Deadline deadline = Deadline.in(connection.timeout().orElse(LAG_TIMEOUT));
         List<Row> rows = ClusterAccess.each(
                 groups, group -> new Row(group, !deadline.passed() ? reader.total(group) : OptionalLong.empty()));
         if (deadline.passed()) {
             invocation.warnIncomplete("timed out fetching lag for some groups; increase --timeout or pass --no-lag");
         }
-        outages.unanswered("group", reader.incomplete());
+        outages.noResponse("group", reader.incomplete());
         return rows;
     }
 

@@ -119,7 +119,7 @@ public final class LinkViews {
     }
 
     /** Reports what a link does not copy. Uses standard error, so that the output stays parsable. */
-    static void tellNotCopied(Invocation invocation, List<String> notes) {
+    static void reportNotCopied(Invocation invocation, List<String> notes) {
         if (!notes.isEmpty()) {
             invocation.terminal().err().println("Not copied:");
             notes.forEach(note -> invocation.terminal().err().println("- " + TerminalText.printable(note)));

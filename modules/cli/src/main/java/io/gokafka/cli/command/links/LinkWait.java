@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** Polls a link until a deadline, and reports every few seconds what it is waiting for. */
 record LinkWait(Invocation invocation, Duration deadline) {
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration REPORT = Duration.ofSeconds(3);
 
     /**
@@ -31,10 +31,10 @@ record LinkWait(Invocation invocation, Duration deadline) {
                 tell("gokafka: timed out after " + Amounts.span(deadline) + "; use --deadline to wait longer");
                 return now;
             }
-            if (looks % REPORT.dividedBy(LOOK) == 0) {
+            if (looks % REPORT.dividedBy(POLL_INTERVAL) == 0) {
                 tell(lines.getFirst() + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : ""));
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

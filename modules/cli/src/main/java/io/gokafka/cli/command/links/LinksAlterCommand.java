@@ -58,9 +58,9 @@ public final class LinksAlterCommand implements Command {
         Optional<SourceContact> source = link.source();
         OptionalLong limit = rate == null ? OptionalLong.empty() : OptionalLong.of(LinkOptions.rate(rate));
         LinkScope named = link.scope(LinkScope.ofTopics("*"));
-        refuseBoth("acls", named.copiesAcls(), noAcls);
-        refuseBoth("quotas", named.copiesQuotas(), noQuotas);
-        refuseBoth("overwrite", named.overwrites(), noOverwrite);
+        rejectBoth("acls", named.copiesAcls(), noAcls);
+        rejectBoth("quotas", named.copiesQuotas(), noQuotas);
+        rejectBoth("overwrite", named.overwrites(), noOverwrite);
         boolean changesScope = link.changesScope() || noAcls || noQuotas || noOverwrite;
         if (source.isEmpty() && limit.isEmpty() && !changesScope) {
             throw CliException.usage("nothing to change; specify a flag such as --rate, --topics or --from");
@@ -83,7 +83,7 @@ public final class LinksAlterCommand implements Command {
         return LinkViews.changed(output, invocation, "altered", name);
     }
 
-    private static void refuseBoth(String flag, boolean on, boolean off) {
+    private static void rejectBoth(String flag, boolean on, boolean off) {
         if (on && off) {
             throw CliException.usage("--" + flag + " and --no-" + flag + " are mutually exclusive");
         }

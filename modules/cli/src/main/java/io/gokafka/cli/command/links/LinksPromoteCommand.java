@@ -80,11 +80,11 @@ public final class LinksPromoteCommand implements Command {
             Set<String> named = Set.copyOf(client.links().promote(name, LinkOptions.list(topics), mode));
             // A matching topic that is not mirrored, or that the link has only just found, must not be left behind
             // unnoticed.
-            Predicate<String> meant = cancel ? named::contains : LinkOptions.matching(topics);
+            Predicate<String> selected = cancel ? named::contains : LinkOptions.matching(topics);
             DescribeLinks.Link link = wait.until(
                     () -> client.links().describe(name),
-                    seen -> cancel || noWait ? List.of() : waitsFor(only(meant, seen)));
-            List<DescribeLinks.Topic> now = only(meant, link);
+                    seen -> cancel || noWait ? List.of() : waitsFor(only(selected, seen)));
+            List<DescribeLinks.Topic> now = only(selected, link);
             output.showLine(
                     invocation.out(),
                     now.stream().map(LinksPromoteCommand::line).collect(Collectors.joining("\n")),
@@ -92,18 +92,20 @@ public final class LinksPromoteCommand implements Command {
             if (!cancel && !noWait) {
                 explain(link, now, wait);
             }
-            return noWait || (now.size() >= named.size() && now.stream().allMatch(this::isAsWanted))
+            return noWait || (now.size() >= named.size() && now.stream().allMatch(this::hasSucceeded))
                     ? ExitCode.OK
                     : ExitCode.FAILED;
         }
     }
 
-    private static List<DescribeLinks.Topic> only(Predicate<String> meant, DescribeLinks.Link link) {
-        return link.topics().stream().filter(topic -> meant.test(topic.name())).toList();
+    private static List<DescribeLinks.Topic> only(Predicate<String> selected, DescribeLinks.Link link) {
+        return link.topics().stream()
+                .filter(topic -> selected.test(topic.name()))
+                .toList();
     }
 
     /** With {@code --force}, the operator has accepted data loss. */
-    private boolean isAsWanted(DescribeLinks.Topic topic) {
+    private boolean hasSucceeded(DescribeLinks.Topic topic) {
         return cancel
                 ? topic.state() == DescribeLinks.State.COPYING
                 : topic.state() == DescribeLinks.State.PROMOTED && (force || !topic.needsOperator());
@@ -129,7 +131,7 @@ public final class LinksPromoteCommand implements Command {
             wait.tell(
                     "gokafka: the promotion will continue automatically once nothing blocks it; use --cancel to stop it");
         } else {
-            LinkViews.tellNotCopied(wait.invocation(), link.notCopied());
+            LinkViews.reportNotCopied(wait.invocation(), link.notCopied());
         }
     }
 

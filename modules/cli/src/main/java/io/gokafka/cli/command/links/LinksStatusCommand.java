@@ -20,7 +20,7 @@ import java.time.Duration;
         summary = "show a link's topics, lag, throughput, time remaining and problems",
         examples = "gokafka links status old --watch")
 public final class LinksStatusCommand implements Command {
-    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     @Parameter(names = "--watch", order = 1, description = "Refresh every two seconds until Ctrl-C")
@@ -44,7 +44,7 @@ public final class LinksStatusCommand implements Command {
             }
             show(invocation.out(), client.links().describe(name));
             while (watch) {
-                Thread.sleep(EVERY);
+                Thread.sleep(INTERVAL);
                 try {
                     show(invocation.out(), client.links().describe(name));
                 } catch (OperationTimeoutException e) {
@@ -57,7 +57,7 @@ public final class LinksStatusCommand implements Command {
 
     private void show(Output out, DescribeLinks.Link link) {
         if (watch && !output.isJson()) {
-            out.text(Terminal.outputIsScreen() ? CLEAR_SCREEN : "\n");
+            out.text(Terminal.outputIsTerminal() ? CLEAR_SCREEN : "\n");
         }
         output.showLine(out, LinkViews.text(link, byPartition), () -> LinkJson.withTopics(link));
         out.flush();

@@ -91,7 +91,7 @@ public final class LinksVerifyCommand implements Command {
                 () -> results.entrySet().stream()
                         .map(each -> json(each.getKey(), each.getValue()))
                         .toList());
-        LinkViews.tellNotCopied(invocation, state.notes());
+        LinkViews.reportNotCopied(invocation, state.notes());
         boolean isEqual =
                 results.values().stream().allMatch(each -> each.difference().isEmpty());
         return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;

@@ -47,11 +47,11 @@ public final class QueueSetup {
     private static final String MAX_BYTES = "max.message.bytes";
 
     /** A dead letter has more headers than the original record, and is not compressed. */
-    private static final long LETTER_FACTOR = 8;
+    private static final long DEAD_LETTER_SIZE_FACTOR = 8;
 
-    private static final long SMALLEST_BATCH = 1 << 20;
+    private static final long MIN_BATCH = 1 << 20;
 
-    private static final long LARGEST_BATCH = 32 << 20;
+    private static final long MAX_BATCH = 32 << 20;
 
     /** The queue after the setup. */
     public record Result(boolean isNew, String topic, Map<String, String> settings, List<String> warnings) {
@@ -155,7 +155,7 @@ public final class QueueSetup {
         Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
         warnAbout(jobs, ofJobs, partitions);
         long maxBytes = Math.clamp(
-                LETTER_FACTOR * Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")), SMALLEST_BATCH, LARGEST_BATCH);
+                DEAD_LETTER_SIZE_FACTOR * Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")), MIN_BATCH, MAX_BATCH);
         var _ = ensure(
                 queue.letters(),
                 1,
@@ -290,13 +290,13 @@ public final class QueueSetup {
     }
 
     /** A team's ACL on its own prefix does not cover the dead-letter topic, and a broker reports only the first missing permission. */
-    private static RequestException withAdvice(String letters, RequestException refusal) {
-        String message = refusal.failure().message();
-        if (refusal.code() != ErrorCode.TOPIC_DENIED || !message.contains("'" + letters + "'; an administrator ")) {
-            return refusal;
+    private static RequestException withAdvice(String letters, RequestException rejection) {
+        String message = rejection.failure().message();
+        if (rejection.code() != ErrorCode.TOPIC_DENIED || !message.contains("'" + letters + "'; an administrator ")) {
+            return rejection;
         }
         return new RequestException(
-                refusal.code(),
+                rejection.code(),
                 message.substring(0, message.lastIndexOf("; ")) + ", which is the queue's dead-letter topic;"
                         + " an administrator can grant access with: gokafka acls allow USER --topic " + letters
                         + " --all");

@@ -30,7 +30,7 @@ public final class QueuesDescribeCommand extends ClientCommand {
             QueueViews.Queue queue =
                     ShareGroups.describeWithKeys(client, client.groups().describe(name));
             output.showLine(invocation.out(), QueueViews.details(queue).stripTrailing(), () -> QueueJson.of(queue));
-            outages.unanswered(queue.partitions().stream());
+            outages.noResponse(queue.partitions().stream());
         }
         return ExitCode.OK;
     }

@@ -33,7 +33,7 @@ public final class QueuesListCommand extends ClientCommand {
                     invocation.out(),
                     () -> QueueViews.list(queues),
                     () -> queues.stream().map(QueueJson::of).toList());
-            outages.unanswered(queues.stream().flatMap(queue -> queue.partitions().stream()));
+            outages.noResponse(queues.stream().flatMap(queue -> queue.partitions().stream()));
         }
         return ExitCode.OK;
     }

@@ -155,7 +155,7 @@ public final class ConsumeCommand extends ClientCommand {
                 .map(text -> TimeRange.of(start, PositionFlags.parse(invocation, "--until", text), assumesOrder));
         checkTogether(start);
         checkQueue(target, start);
-        LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
+        LazyClient late = new LazyClient(connection, invocation, Duration.ofSeconds(30));
         Optional<RecordDecoder> decoder = decoding.decoder(late::codec);
         Predicate<Record> wanted = filter.wanted(group != null, decoder, invocation.err());
         List<OffsetRange> ranges =
@@ -164,13 +164,13 @@ public final class ConsumeCommand extends ClientCommand {
         RecordSink sink = sink(invocation, decoder);
         try (GokafkaClient client = late.get()) {
             if (queue.isSet()) {
-                new QueueReading(invocation, client, sink, queue, target.topic()).run(start, follow);
+                new QueueLoop(invocation, client, sink, queue, target.topic()).run(start, follow);
             } else {
                 read(
                         invocation,
                         client,
                         sink,
-                        new Reading.Plan(
+                        new ConsumeLoop.Plan(
                                 target,
                                 start,
                                 group != null,
@@ -181,16 +181,16 @@ public final class ConsumeCommand extends ClientCommand {
                                 Optional.ofNullable(last),
                                 times));
             }
-            tellIfNothing(invocation.terminal(), sink);
+            noteIfEmpty(invocation.terminal(), sink);
         } finally {
             sink.end();
         }
         return ExitCode.OK;
     }
 
-    private void read(Invocation invocation, GokafkaClient client, RecordSink sink, Reading.Plan plan) {
+    private void read(Invocation invocation, GokafkaClient client, RecordSink sink, ConsumeLoop.Plan plan) {
         try (Consumer consumer = client.consumer(consumerConfig(plan.start()))) {
-            Reading reading = new Reading(client, consumer, sink, plan);
+            ConsumeLoop reading = new ConsumeLoop(client, consumer, sink, plan);
             reading.begin(); // before this point, a signal has nothing to flush or commit
             invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
             reading.run(invocation);
@@ -211,8 +211,8 @@ public final class ConsumeCommand extends ClientCommand {
     }
 
     /** Other tools' consumers wait for records, so someone at a terminal might think that this one is broken. */
-    private void tellIfNothing(Terminal terminal, RecordSink sink) {
-        if (!follow && sink.isEmpty() && Terminal.errorIsScreen()) {
+    private void noteIfEmpty(Terminal terminal, RecordSink sink) {
+        if (!follow && sink.isEmpty() && Terminal.errorIsTerminal()) {
             terminal.err().println("gokafka: no records to read yet; use --follow to wait for new ones");
         }
     }

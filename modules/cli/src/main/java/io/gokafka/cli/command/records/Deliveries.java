@@ -83,7 +83,7 @@ final class Deliveries {
     }
 
     /** Ends after a failure to read or send. Waits for the records in flight, and adds their outcome to the error. */
-    CliException cutShort(RuntimeException failure, long line) {
+    CliException abortWith(RuntimeException failure, long line) {
         producer.flush();
         progress.end();
         fail(new Undelivered(sent, line, failure));
@@ -101,8 +101,8 @@ final class Deliveries {
     private CliException withOutcome(Undelivered failure) {
         ErrorReport report = ErrorReport.of(failure.cause());
         // Resuming is possible only if every record before the line was written, and none after it.
-        boolean goesOn = records() > 0 && records() == failure.index() && report.exitCode() == ExitCode.FAILED;
-        String next = goesOn
+        boolean canResume = records() > 0 && records() == failure.index() && report.exitCode() == ExitCode.FAILED;
+        String next = canResume
                 ? " before line " + failure.line() + "; fix the problem and resume with --from-line " + failure.line()
                 : "";
         return CliException.of(report.exitCode(), report.message() + "; " + outcome() + next, failure.cause());

@@ -56,12 +56,12 @@ final class FilterOptions {
         return offsets != null || search != null || filter != null;
     }
 
-    /** Empty without {@code --offsets}. {@code isPlaced} is whether other flags specify a partition or a start. */
-    List<OffsetRange> ranges(boolean isPlaced, boolean inGroup, boolean follows) {
+    /** Empty without {@code --offsets}. {@code hasPosition} is whether other flags specify a partition or a start. */
+    List<OffsetRange> ranges(boolean hasPosition, boolean inGroup, boolean follows) {
         if (offsets == null) {
             return List.of();
         }
-        if (isPlaced || inGroup) {
+        if (hasPosition || inGroup) {
             throw CliException.usage(
                     "--offsets already specifies the partitions and start offsets; omit the partition, --from and --group");
         }

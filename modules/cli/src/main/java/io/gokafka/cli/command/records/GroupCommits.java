@@ -62,7 +62,7 @@ final class GroupCommits implements RebalanceListener {
     }
 
     /** Marks a record as printed. */
-    void handed(ConsumerRecord record) {
+    void printed(ConsumerRecord record) {
         if (enabled) {
             next.put(record.topicPartition(), record.offset() + 1);
         }

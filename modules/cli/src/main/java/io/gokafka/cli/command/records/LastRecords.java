@@ -31,7 +31,7 @@ final class LastRecords {
 
     private static final long MAX_BYTES = 128L << 20;
     private static final int RECORD_OVERHEAD = 150;
-    private static final int LARGEST_WINDOW = 100_000;
+    private static final int MAX_WINDOW = 100_000;
 
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -40,14 +40,14 @@ final class LastRecords {
             .thenComparingInt(ConsumerRecord::partition);
 
     /** A partition's unread offsets, and the matching records in the current window. */
-    private static final class Rest {
+    private static final class Remainder {
         final Deque<ConsumerRecord> window = new ArrayDeque<>();
         final List<OffsetGap> gaps;
         long start;
         long end;
         int taken;
 
-        Rest(long start, long end, List<OffsetGap> gaps) {
+        Remainder(long start, long end, List<OffsetGap> gaps) {
             this.gaps = gaps;
             this.start = start;
             this.end = end;
@@ -58,7 +58,7 @@ final class LastRecords {
     private final Consumer consumer;
     private final int count;
     private final Predicate<ConsumerRecord> isWanted;
-    private final Map<TopicPartition, Rest> rests = new HashMap<>();
+    private final Map<TopicPartition, Remainder> rests = new HashMap<>();
     private final PriorityQueue<ConsumerRecord> newest = new PriorityQueue<>(BY_TIME);
     private long bytes;
 
@@ -71,7 +71,7 @@ final class LastRecords {
 
     void add(TopicPartition partition, long start, long end, List<OffsetGap> gaps) {
         if (start < end) {
-            rests.put(partition, new Rest(start, end, gaps));
+            rests.put(partition, new Remainder(start, end, gaps));
         }
     }
 
@@ -79,9 +79,9 @@ final class LastRecords {
     List<ConsumerRecord> read() {
         for (int size = count / Math.max(1, rests.size()) + 1;
                 !rests.isEmpty();
-                size = Math.min(4 * size, LARGEST_WINDOW)) {
+                size = Math.min(4 * size, MAX_WINDOW)) {
             readWindows(size);
-            for (Rest rest : rests.values()) {
+            for (Remainder rest : rests.values()) {
                 keepNewest(rest);
                 rest.end = OffsetGap.stepBack(rest.gaps, rest.end, size);
             }
@@ -98,7 +98,7 @@ final class LastRecords {
                 .toList();
     }
 
-    private boolean isDone(Rest rest) {
+    private boolean isDone(Remainder rest) {
         return rest.taken == count || rest.end <= rest.start;
     }
 
@@ -113,13 +113,13 @@ final class LastRecords {
     }
 
     private void readWindows(int size) {
-        Map<TopicPartition, Rest> open = new HashMap<>(rests);
+        Map<TopicPartition, Remainder> open = new HashMap<>(rests);
         consumer.assign(Set.copyOf(open.keySet()));
         open.forEach((partition, rest) ->
                 consumer.seek(partition, Math.max(rest.start, OffsetGap.stepBack(rest.gaps, rest.end, size))));
         while (!open.isEmpty()) {
             for (ConsumerRecord record : consumer.poll(POLL)) {
-                Rest rest = open.get(record.topicPartition());
+                Remainder rest = open.get(record.topicPartition());
                 if (rest != null && record.offset() < rest.end && isWanted.test(record)) {
                     hold(rest, record);
                 }
@@ -135,7 +135,7 @@ final class LastRecords {
         }
     }
 
-    private void hold(Rest rest, ConsumerRecord record) {
+    private void hold(Remainder rest, ConsumerRecord record) {
         rest.window.addLast(record);
         bytes += sizeOf(record);
         if (rest.window.size() > count - rest.taken) {
@@ -147,7 +147,7 @@ final class LastRecords {
         }
     }
 
-    private void keepNewest(Rest rest) {
+    private void keepNewest(Remainder rest) {
         while (!rest.window.isEmpty()) {
             ConsumerRecord record = rest.window.removeLast();
             rest.taken++;

@@ -84,7 +84,7 @@ final class LineOptions {
     }
 
     /** Whether the user left the line format at its default. */
-    boolean isInputUnsaid() {
+    boolean isInputDefault() {
         return input == null && !raw && keySeparator == null;
     }
 

@@ -37,7 +37,7 @@ final class LineProducer {
 
     private final LineOptions options;
     private final OutputOptions output;
-    private final RecordMaker maker;
+    private final RecordFactory maker;
     private final Invocation invocation;
     private final Terminal terminal;
     private final boolean typed;
@@ -46,8 +46,8 @@ final class LineProducer {
     /** A file is read twice, but each note is printed once. */
     private final Set<String> told = new HashSet<>();
 
-    private boolean hasLookedAtForm;
-    private boolean hasToldOfSeconds;
+    private boolean hasCheckedFormat;
+    private boolean hasWarnedOfSeconds;
 
     /**
      * Creates a producer for one input.
@@ -57,7 +57,7 @@ final class LineProducer {
     LineProducer(
             LineOptions options,
             OutputOptions output,
-            RecordMaker maker,
+            RecordFactory maker,
             byte @Nullable [] key,
             Invocation invocation) {
         this.key = key;
@@ -94,7 +94,7 @@ final class LineProducer {
         }
         Progress progress = typed
                 ? Progress.silent(terminal.err(), System::nanoTime)
-                : new Progress(terminal.err(), Terminal.errorIsScreen(), System::nanoTime);
+                : new Progress(terminal.err(), Terminal.errorIsTerminal(), System::nanoTime);
         Deliveries deliveries = new Deliveries(producer, progress);
         invocation.stop().onStop(() -> tell("stopped; " + deliveries.outcome()), Duration.ZERO);
         try (InputStream in = options.stream(terminal)) {
@@ -103,9 +103,9 @@ final class LineProducer {
         }
         deliveries.end();
         if (deliveries.records() == 0) {
-            whyNothing().ifPresent(why -> tell("no records were written: " + why));
+            whyNoRecords().ifPresent(why -> tell("no records were written: " + why));
         }
-        summarise(deliveries, progress.elapsed());
+        summarize(deliveries, progress.elapsed());
     }
 
     private void send(RecordLines lines, Deliveries deliveries) {
@@ -121,7 +121,7 @@ final class LineProducer {
                 }
             }
         } catch (RuntimeException e) {
-            throw deliveries.cutShort(e, lines.number());
+            throw deliveries.abortWith(e, lines.number());
         }
     }
 
@@ -133,7 +133,7 @@ final class LineProducer {
     private ProducerRecord record(RecordLines.Line line) {
         try {
             return encoded(line);
-        } catch (PartEncoder.Misfit e) {
+        } catch (PartEncoder.Mismatch e) {
             throw CliException.failed("line " + line.number() + " of " + options.source() + ": " + e.getMessage(), e);
         }
     }
@@ -160,12 +160,12 @@ final class LineProducer {
     }
 
     private void noteOutputOfConsume(RecordLines.Line line) {
-        if (hasLookedAtForm) {
+        if (hasCheckedFormat) {
             return;
         }
-        hasLookedAtForm = true;
+        hasCheckedFormat = true;
         String beginning = new String(line.value(), 0, Math.min(line.value().length, 400), StandardCharsets.UTF_8);
-        if (options.isInputUnsaid() && OUTPUT_OF_CONSUME.matcher(beginning).lookingAt()) {
+        if (options.isInputDefault() && OUTPUT_OF_CONSUME.matcher(beginning).lookingAt()) {
             note(
                     options.source()
                             + " looks like the output of 'consume --output json', but each line will be written as a plain value; use --input json to restore the records, or --input text to silence this note");
@@ -173,8 +173,8 @@ final class LineProducer {
     }
 
     private void noteSeconds(RecordLines.Line line, long timestamp) {
-        if (!hasToldOfSeconds && LIKELY_SECONDS.isValidValue(timestamp)) {
-            hasToldOfSeconds = true;
+        if (!hasWarnedOfSeconds && LIKELY_SECONDS.isValidValue(timestamp)) {
+            hasWarnedOfSeconds = true;
             tell("warning: timestamp " + timestamp + " on line " + line.number()
                     + " looks like seconds. Timestamps are in milliseconds, so the record is dated "
                     + LocalDate.ofInstant(Instant.ofEpochMilli(timestamp), ZoneOffset.UTC)
@@ -196,15 +196,15 @@ final class LineProducer {
         terminal.err()
                 .println("reading " + (options.isTombstone() ? "tombstone keys" : "records") + " for " + where
                         + " from standard input, one per line; press Ctrl-D to finish"
-                        + target.doubt().map(doubt -> "\n(" + doubt + ")").orElse(""));
+                        + target.hint().map(hint -> "\n(" + hint + ")").orElse(""));
     }
 
-    private Optional<String> whyNothing() {
+    private Optional<String> whyNoRecords() {
         if (options.hasFile()) {
             return Optional.empty();
         }
         return maker.target()
-                .doubt()
+                .hint()
                 .or(() -> Optional.of("standard input is /dev/null; docker exec and kubectl exec need -i")
                         .filter(_ -> terminal.source() == Terminal.Source.NOTHING));
     }
@@ -213,7 +213,7 @@ final class LineProducer {
         terminal.err().println("gokafka: " + message);
     }
 
-    private void summarise(Deliveries deliveries, Duration time) {
+    private void summarize(Deliveries deliveries, Duration time) {
         String topic = maker.target().topic();
         String text = Amounts.plural(deliveries.records(), "record") + " to " + topic + ", "
                 + Amounts.bytes(deliveries.bytes()) + " in " + Amounts.seconds(time) + ", "

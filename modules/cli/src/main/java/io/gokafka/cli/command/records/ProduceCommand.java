@@ -111,8 +111,8 @@ public final class ProduceCommand extends ClientCommand {
         TargetOptions.Target target = targetOptions.resolve(connection, invocation.plain());
         @Nullable String value = invocation.plain().next();
         invocation.plain().end();
-        try (LateClient client = new LateClient(connection, invocation, Duration.ofSeconds(30))) {
-            RecordMaker maker = new RecordMaker(
+        try (LazyClient client = new LazyClient(connection, invocation, Duration.ofSeconds(30))) {
+            RecordFactory maker = new RecordFactory(
                     target,
                     schedule.headers(headerList(), InstantSource.system()),
                     new PartEncoder(schemas.key(target.topic()), client::schemas, client::codec),
@@ -137,7 +137,7 @@ public final class ProduceCommand extends ClientCommand {
         return value == null && !(lineOptions.isTombstone() && key != null);
     }
 
-    private void produceLines(LateClient client, RecordMaker maker, Invocation invocation) throws IOException {
+    private void produceLines(LazyClient client, RecordFactory maker, Invocation invocation) throws IOException {
         LineProducer lines = new LineProducer(lineOptions, output, maker, keyBytes(), invocation);
         lines.checkFile();
         schedule.checkTopic(client.get(), maker.target().topic());
@@ -154,10 +154,10 @@ public final class ProduceCommand extends ClientCommand {
         }
     }
 
-    private ProducerRecord record(RecordMaker maker, @Nullable String value) {
+    private ProducerRecord record(RecordFactory maker, @Nullable String value) {
         try {
             return maker.make(keyBytes(), value == null ? null : value.getBytes(StandardCharsets.UTF_8));
-        } catch (PartEncoder.Misfit e) {
+        } catch (PartEncoder.Mismatch e) {
             throw CliException.failed(String.valueOf(e.getMessage()), e);
         }
     }
@@ -166,14 +166,14 @@ public final class ProduceCommand extends ClientCommand {
     private void checkSource(Terminal terminal, TargetOptions.Target target) {
         if (terminal.source() == Terminal.Source.NOTHING
                 && !lineOptions.hasFile()
-                && target.doubt().isPresent()) {
-            throw CliException.usage("no records to write: " + target.doubt().get());
+                && target.hint().isPresent()) {
+            throw CliException.usage("no records to write: " + target.hint().get());
         }
     }
 
     /** Fails before the user types records that cannot be written. A missing topic is left to the producer. */
     private static void checkPartition(GokafkaClient client, TargetOptions.Target target) {
-        if (target.doubt().isEmpty() || target.partition().isEmpty()) {
+        if (target.hint().isEmpty() || target.partition().isEmpty()) {
             return;
         }
         int partition = target.partition().getAsInt();
@@ -181,7 +181,7 @@ public final class ProduceCommand extends ClientCommand {
             Metadata.Topic topic = client.topics().describe(target.topic());
             if (partition >= topic.partitions().size()) {
                 throw CliException.failed(TargetOptions.noPartition(topic, partition) + "; "
-                        + target.doubt().get());
+                        + target.hint().get());
             }
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNKNOWN_TOPIC) {
@@ -231,7 +231,7 @@ public final class ProduceCommand extends ClientCommand {
         }
     }
 
-    private void produceOne(LateClient client, ProducerRecord record, Invocation invocation) throws Exception {
+    private void produceOne(LazyClient client, ProducerRecord record, Invocation invocation) throws Exception {
         schedule.checkTopic(client.get(), record.topic());
         ProducerConfig config = producerConfig();
         try (Producer producer = client.producer(config)) {
@@ -254,7 +254,7 @@ public final class ProduceCommand extends ClientCommand {
     private void tell(RecordMetadata sent, Invocation invocation) {
         output.showLine(
                 invocation.out(),
-                position(sent, Terminal.outputIsScreen()),
+                position(sent, Terminal.outputIsTerminal()),
                 () -> new SentJson(
                         sent.partition().topic(), sent.partition().partition(), sent.offset(), sent.timestamp()));
     }

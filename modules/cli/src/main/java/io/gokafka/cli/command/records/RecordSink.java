@@ -31,8 +31,8 @@ final class RecordSink {
         this.limit = limit;
         this.form = form;
         out = terminal.out();
-        progress = new Progress(terminal.err(), Terminal.errorIsScreen(), System::nanoTime);
-        showProgress = !Terminal.outputIsScreen(); // on a terminal, the records themselves show the progress
+        progress = new Progress(terminal.err(), Terminal.errorIsTerminal(), System::nanoTime);
+        showProgress = !Terminal.outputIsTerminal(); // on a terminal, the records themselves show the progress
     }
 
     static RecordSink text(Terminal terminal, long limit, RecordTemplate template) {

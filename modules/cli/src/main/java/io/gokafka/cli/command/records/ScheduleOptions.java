@@ -72,16 +72,16 @@ final class ScheduleOptions {
         try {
             if (ScheduledRecords.targetOf(client.topics().describe(topic).configs())
                     .isEmpty()) {
-                throw refusal("topic " + topic + " would deliver the records immediately", topic + ".later", topic);
+                throw rejection("topic " + topic + " would deliver the records immediately", topic + ".later", topic);
             }
         } catch (RequestException e) {
             throw e.code() == ErrorCode.UNKNOWN_TOPIC
-                    ? refusal("topic " + topic + " does not exist", topic, "TARGET")
+                    ? rejection("topic " + topic + " does not exist", topic, "TARGET")
                     : e;
         }
     }
 
-    private CliException refusal(String cause, String topic, String target) {
+    private CliException rejection(String cause, String topic, String target) {
         return CliException.failed(flag() + " requires a schedule topic, but " + cause
                 + "; nothing was written. Use a topic listed by 'gokafka schedules list', or run: gokafka topics create "
                 + topic + " --config cleanup.policy=compact --config schedule.target=" + target);

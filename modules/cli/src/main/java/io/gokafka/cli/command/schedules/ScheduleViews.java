@@ -54,7 +54,7 @@ final class ScheduleViews {
                 .append(fact("Waiting", Amounts.count(page.waiting())))
                 .append(fact("Delivery lag", Amounts.span(page.lateness())));
         page.problems().forEach(problem -> text.append(fact("Problem", problem)));
-        page.lastRefusals().forEach(refusal -> text.append(fact("Last rejected", refusal)));
+        page.lastRefusals().forEach(rejection -> text.append(fact("Last rejected", rejection)));
         Table table = Table.of("DUE", "KEY", "VALUE BYTES", "PARTITION", "OFFSET");
         page.schedules()
                 .forEach(record -> table.row(

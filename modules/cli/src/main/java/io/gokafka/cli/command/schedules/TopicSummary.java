@@ -25,7 +25,7 @@ record TopicSummary(String name, String target, Optional<SchedulePage> page, Lis
             SchedulePage page = client.schedules().list(topic.name(), 1);
             return new TopicSummary(topic.name(), target, Optional.of(page), page.problems(), false);
         } catch (RequestException | OperationTimeoutException e) {
-            boolean isDenied = e instanceof RequestException refusal && refusal.code() == ErrorCode.TOPIC_DENIED;
+            boolean isDenied = e instanceof RequestException rejection && rejection.code() == ErrorCode.TOPIC_DENIED;
             return new TopicSummary(
                     topic.name(),
                     target,

@@ -81,7 +81,7 @@ public final class SchemasImportCommand extends ClientCommand {
                     return new RegistryReader(http, Long.MAX_VALUE).read();
                 }
             });
-            invocation.stop().onStop(() -> tellStopped(invocation), Duration.ZERO);
+            invocation.stop().onStop(() -> reportStopped(invocation), Duration.ZERO);
             ImportReport report = run(new RegistryImport(client.schemas(), source, dryRun), invocation);
             output.showLine(invocation.out(), text(report), () -> json(report));
             return report.problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
@@ -94,7 +94,7 @@ public final class SchemasImportCommand extends ClientCommand {
             return copy.run();
         } catch (RuntimeException e) {
             if (copy.hasBegun()) {
-                tellStopped(invocation);
+                reportStopped(invocation);
             }
             throw e;
         }
@@ -114,7 +114,7 @@ public final class SchemasImportCommand extends ClientCommand {
         }
     }
 
-    private void tellStopped(Invocation invocation) {
+    private void reportStopped(Invocation invocation) {
         if (!dryRun) {
             invocation.err().println("gokafka: stopped; subjects remain in IMPORT mode until you rerun the command");
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
                 """)
 public final class SchemasSettingsCommand extends ClientCommand {
     /** An explicit value, because a switch could not turn the setting off. */
-    enum Truth {
+    enum Toggle {
         TRUE,
         FALSE
     }
@@ -53,7 +53,7 @@ public final class SchemasSettingsCommand extends ClientCommand {
             order = 3,
             placeholder = "true|false",
             description = "Whether to normalize schemas on every registration and lookup")
-    private @Nullable Truth normalize;
+    private @Nullable Toggle normalize;
 
     @Parameter(names = "--reset", order = 4, description = "Reset the settings to their defaults first")
     private boolean reset;
@@ -88,7 +88,7 @@ public final class SchemasSettingsCommand extends ClientCommand {
             schemas.alter(new AlterSchemaConfig(
                     subject,
                     Optional.ofNullable(compatibility),
-                    Optional.ofNullable(normalize).map(Truth.TRUE::equals),
+                    Optional.ofNullable(normalize).map(Toggle.TRUE::equals),
                     reset));
         }
         if (locks) {

@@ -76,7 +76,7 @@ public final class SchemasShowCommand extends ClientCommand {
         invocation
                 .out()
                 .line(
-                        textOnly && !Terminal.outputIsScreen()
+                        textOnly && !Terminal.outputIsTerminal()
                                 ? text
                                 : TerminalText.printableLines((textOnly ? "" : heading(found)) + text));
     }

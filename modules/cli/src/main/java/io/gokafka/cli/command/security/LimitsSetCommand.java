@@ -77,7 +77,7 @@ public final class LimitsSetCommand extends ClientCommand {
                     .filter(each -> each.prefix().equals(prefix))
                     .toList();
             LimitViews.show(changed, output, invocation);
-            LimitText.doubts(set).forEach(doubt -> invocation.err().println("warning: " + doubt));
+            LimitText.warnings(set).forEach(hint -> invocation.err().println("warning: " + hint));
             changed.stream()
                     .filter(each -> each.bytes() >= set.getOrDefault(PrefixLimit.MAX_BYTES, Long.MAX_VALUE))
                     .forEach(

@@ -8,7 +8,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.secure.HostNames;
-import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.secure.SecureDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,21 +47,21 @@ public final class SecureInitCommand implements Command {
                   ca.key                         signs new certificates; keep it away from brokers and clients
 
                 """.formatted(folder));
-        tellStart(out, folder, HostNames.machines(all));
+        printStartCommands(out, folder, HostNames.machines(all));
         out.line("\nThen:\n\n  gokafka users create billing --password-file - --command-config "
                 + folder.resolve("client.properties"));
         out.line("\nTo secure a running cluster one broker at a time, see docs/operations/security.md.");
         return ExitCode.OK;
     }
 
-    private static void tellStart(Output out, Path folder, List<String> machines) {
+    private static void printStartCommands(Output out, Path folder, List<String> machines) {
         if (machines.isEmpty()) {
             out.line("Start a secured cluster:\n\n  gokafka cluster --config " + folder.resolve("broker.properties"));
             return;
         }
         out.line("Copy broker.pem, ca.pem, users and node*.properties to each machine, and start its broker:\n");
         for (int i = 0; i < machines.size(); i++) {
-            out.line("  gokafka server --config " + folder.resolve(SecureFolder.nodeFile(i)) + "    # on "
+            out.line("  gokafka server --config " + folder.resolve(SecureDirectory.nodeFile(i)) + "    # on "
                     + machines.get(i));
         }
     }

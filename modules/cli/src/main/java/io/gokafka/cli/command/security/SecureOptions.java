@@ -3,17 +3,17 @@ package io.gokafka.cli.command.security;
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.secure.SecureDirectory;
 import java.nio.file.Path;
 import java.time.Instant;
 
 /** The flags of the {@code secure} commands that issue a certificate. */
 final class SecureOptions {
-    static final String OUT =
-            "Directory for the cluster's certificates and configuration files (default ./" + SecureFolder.DEFAULT + ")";
+    static final String OUT = "Directory for the cluster's certificates and configuration files (default ./"
+            + SecureDirectory.DEFAULT + ")";
 
     @Parameter(names = "--out", order = 10, placeholder = "DIR", description = OUT)
-    private Path out = Path.of(SecureFolder.DEFAULT);
+    private Path out = Path.of(SecureDirectory.DEFAULT);
 
     /** Apple's systems reject server certificates that are valid for more than 825 days. */
     @Parameter(
@@ -23,8 +23,8 @@ final class SecureOptions {
             description = "Certificate validity in days (default 730)")
     private int days = 730;
 
-    SecureFolder folder() {
-        return new SecureFolder(out);
+    SecureDirectory folder() {
+        return new SecureDirectory(out);
     }
 
     /** Only a warning, because brokers and Java clients accept a certificate from an expired CA, and it may be needed urgently. */
@@ -34,8 +34,8 @@ final class SecureOptions {
     }
 
     int days() {
-        if (days < 1 || days > SecureFolder.MAX_DAYS) {
-            throw CliException.usage("--days must be between 1 and " + SecureFolder.MAX_DAYS + ", not " + days);
+        if (days < 1 || days > SecureDirectory.MAX_DAYS) {
+            throw CliException.usage("--days must be between 1 and " + SecureDirectory.MAX_DAYS + ", not " + days);
         }
         return days;
     }

@@ -7,7 +7,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.secure.Revoker;
-import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.secure.SecureDirectory;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class SecureRevokeCommand implements Command {
     private @Nullable Path caKey;
 
     @Parameter(names = "--out", order = 10, placeholder = "DIR", description = SecureOptions.OUT)
-    private Path out = Path.of(SecureFolder.DEFAULT);
+    private Path out = Path.of(SecureDirectory.DEFAULT);
 
     @Override
     public ExitCode run(Invocation invocation) throws IOException {
@@ -56,7 +56,7 @@ public final class SecureRevokeCommand implements Command {
         if (Stream.of(user.orElse(null), file, serial).filter(Objects::nonNull).count() != 1) {
             throw CliException.usage("specify exactly one of USER, --file FILE or --serial HEX");
         }
-        SecureFolder folder = new SecureFolder(out);
+        SecureDirectory folder = new SecureDirectory(out);
         Revoker revoker = caKey == null ? new Revoker(folder) : new Revoker(folder, caKey);
         List<BigInteger> serials = user.map(revoker::ofUser)
                 .orElseGet(() -> List.of(

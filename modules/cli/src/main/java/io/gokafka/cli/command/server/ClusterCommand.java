@@ -126,7 +126,7 @@ public final class ClusterCommand implements Command {
     public ExitCode run(Invocation invocation) throws Exception {
         invocation.plain().end();
         Manifest manifest = applied == null ? null : ManifestReader.read(applied);
-        config = config == null ? trialConfig() : config;
+        config = config == null ? localClusterConfig() : config;
         Settings common = common(invocation.terminal());
         List<Node> nodes = withRegistry(nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka")), common);
         Path launcher = Launcher.find();
@@ -169,7 +169,7 @@ public final class ClusterCommand implements Command {
      * The configuration file to pass to the brokers. It replaces their default only if that is the machine-wide file, which is meant for a
      * single broker.
      */
-    private static @Nullable Path trialConfig() {
+    private static @Nullable Path localClusterConfig() {
         Installation installation = Installation.current();
         Optional<Path> file = installation.configFileForTrials();
         return file.equals(installation.configFile()) ? null : file.orElse(null);
@@ -252,7 +252,7 @@ public final class ClusterCommand implements Command {
         }
         if (!common.values().containsKey("object-store")
                 && terminal.variable("GOKAFKA_OBJECT_STORE").isEmpty()
-                && hasFolderStore()) {
+                && hasFileStore()) {
             arguments.addAll(List.of(
                     "--set",
                     "object-store="
@@ -265,7 +265,7 @@ public final class ClusterCommand implements Command {
         return arguments;
     }
 
-    private static boolean hasFolderStore() {
+    private static boolean hasFileStore() {
         return Installation.current()
                 .home()
                 .filter(home -> Files.isDirectory(home.resolve("plugins/objects-file")))

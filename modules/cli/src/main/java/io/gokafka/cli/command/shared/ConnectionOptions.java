@@ -9,7 +9,7 @@ import io.gokafka.cli.contact.Search;
 import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.secure.SecureFolder;
+import io.gokafka.cli.secure.SecureDirectory;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.common.text.TerminalText;
@@ -28,7 +28,7 @@ public final class ConnectionOptions implements CommonFlags {
     public static final String VARIABLE = "GOKAFKA_BOOTSTRAP_SERVER";
 
     public static final String CONFIG_VARIABLE = "GOKAFKA_COMMAND_CONFIG";
-    private static final String USUAL_CONFIG = SecureFolder.DEFAULT + "/client.properties";
+    private static final String DEFAULT_CONFIG = SecureDirectory.DEFAULT + "/client.properties";
     static final String DEFAULT = "127.0.0.1:9092";
 
     /** The timeout that remains if finding a broker used up almost all of it. */
@@ -57,7 +57,7 @@ public final class ConnectionOptions implements CommonFlags {
             order = 82,
             placeholder = "FILE",
             description = "Kafka client properties file with addresses, TLS settings and credentials (default: $"
-                    + CONFIG_VARIABLE + ", or " + USUAL_CONFIG + " if the broker requires TLS)")
+                    + CONFIG_VARIABLE + ", or " + DEFAULT_CONFIG + " if the broker requires TLS)")
     private @Nullable Path properties;
 
     @Parameter(
@@ -71,7 +71,7 @@ public final class ConnectionOptions implements CommonFlags {
     @ParametersDelegate
     private final SecretOptions secrets = new SecretOptions();
 
-    private @Nullable ChosenCluster chosen;
+    private @Nullable SelectedCluster chosen;
     private @Nullable ClientConfig connected;
 
     boolean isBootstrapSet() {
@@ -98,9 +98,9 @@ public final class ConnectionOptions implements CommonFlags {
     }
 
     /** Opens a client with this timeout, unless the user has set one. */
-    public GokafkaClient connect(Invocation invocation, Duration usualTimeout) {
-        Duration time = timeout().orElse(usualTimeout);
-        ChosenCluster cluster = chosen(invocation);
+    public GokafkaClient connect(Invocation invocation, Duration defaultTimeout) {
+        Duration time = timeout().orElse(defaultTimeout);
+        SelectedCluster cluster = chosen(invocation);
         Optional<Path> file = cluster.properties();
         ClientConfig config = ClientConfig.of(DEFAULT)
                 .withBootstrapServers(cluster.addresses())
@@ -110,7 +110,7 @@ public final class ConnectionOptions implements CommonFlags {
         Contact contact = awaitBroker(invocation, config, time);
         config = config.withBootstrapServers(contact.addresses());
         if (contact.needsTls() && file.isEmpty()) {
-            config = secured(config, usualConfig());
+            config = secured(config, defaultConfig());
         }
         connected = config;
         // An explicit timeout includes the time spent finding a broker.
@@ -148,8 +148,8 @@ public final class ConnectionOptions implements CommonFlags {
         }
     }
 
-    private static Path usualConfig() {
-        Path file = Path.of(USUAL_CONFIG);
+    private static Path defaultConfig() {
+        Path file = Path.of(DEFAULT_CONFIG);
         if (!Files.exists(file)) {
             throw CliException.usage("the broker requires TLS and authentication; pass --command-config FILE or set "
                     + CONFIG_VARIABLE + ", for example to the client.properties created by 'gokafka secure init'");
@@ -172,9 +172,9 @@ public final class ConnectionOptions implements CommonFlags {
         }
     }
 
-    private ChosenCluster chosen(Invocation invocation) {
+    private SelectedCluster chosen(Invocation invocation) {
         if (chosen == null) {
-            chosen = ChosenCluster.of(
+            chosen = SelectedCluster.of(
                     invocation.terminal(),
                     Optional.ofNullable(bootstrap),
                     Optional.ofNullable(properties),

@@ -17,7 +17,7 @@ public record OutageWarnings(Invocation invocation, GokafkaClient client) implem
     private static final int EXAMPLES = 3;
 
     /** Names the partitions, groups or brokers whose statistics are missing from the output. Prints nothing if there are none. */
-    public void unanswered(String kind, Stream<?> names) {
+    public void noResponse(String kind, Stream<?> names) {
         List<String> all = names.map(String::valueOf).distinct().sorted().toList();
         if (!all.isEmpty()) {
             invocation.warnIncomplete(
@@ -29,8 +29,8 @@ public record OutageWarnings(Invocation invocation, GokafkaClient client) implem
     }
 
     /** Names the partitions of queues whose statistics are unknown. */
-    public void unanswered(Stream<QueueFigures> stats) {
-        unanswered(
+    public void noResponse(Stream<QueueFigures> stats) {
+        noResponse(
                 "partition",
                 stats.filter(each -> each.waiting() < 0)
                         .map(each -> new TopicPartition(each.topic(), each.partition())));

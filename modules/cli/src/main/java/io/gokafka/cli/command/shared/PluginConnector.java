@@ -7,8 +7,8 @@ import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.Installation;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.cli.contact.BootstrapSearch;
 import io.gokafka.cli.contact.Contact;
-import io.gokafka.cli.contact.FirstContact;
 import io.gokafka.cli.contact.Search;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.client.ClientConfig;
@@ -66,6 +66,6 @@ public final class PluginConnector implements Connector {
 
     @Override
     public Contact awaitBroker(Search search) throws InterruptedException {
-        return new FirstContact(search).await();
+        return new BootstrapSearch(search).await();
     }
 }

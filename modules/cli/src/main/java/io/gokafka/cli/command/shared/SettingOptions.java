@@ -45,14 +45,14 @@ public final class SettingOptions {
     }
 
     /** Warns about values that are probably missing their unit. */
-    public void warnOfSlips(Invocation invocation) {
-        warnOfSlips(NameValue.parse("--config", configs), invocation);
+    public void warnOfMissingUnits(Invocation invocation) {
+        warnOfMissingUnits(NameValue.parse("--config", configs), invocation);
     }
 
     /** The same check for a topic's settings. */
-    public static void warnOfSlips(Map<String, String> settings, Invocation invocation) {
+    public static void warnOfMissingUnits(Map<String, String> settings, Invocation invocation) {
         settings.forEach((name, value) -> SettingValues.doubt(name, value)
-                .ifPresent(doubt -> invocation.err().println("warning: " + doubt)));
+                .ifPresent(hint -> invocation.err().println("warning: " + hint)));
     }
 
     /** The settings to reset to their defaults. */

@@ -32,9 +32,9 @@ public final class TargetOptions {
      *
      * @param topic a valid name
      * @param partition the partition, if one was specified
-     * @param doubt a note about an argument that may have been misinterpreted, and how to write it instead
+     * @param hint a note about an argument that may have been misinterpreted, and how to write it instead
      */
-    public record Target(String topic, OptionalInt partition, Optional<String> doubt) {}
+    public record Target(String topic, OptionalInt partition, Optional<String> hint) {}
 
     /**
      * Consumes the positional arguments that it needs. The first is an address if it looks like one and no flag gives another. A number

@@ -66,7 +66,7 @@ public final class StorageConvertCommand implements Command {
         if (target == null) {
             throw CliException.usage("--to is required; specify the storage engine to convert to, such as rocksdb");
         }
-        Progress progress = new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
+        Progress progress = new Progress(invocation.err(), Terminal.errorIsTerminal(), System::nanoTime);
         try (StoppedBroker broker = StoppedBroker.toChange(StorageOptions.directory(invocation))) {
             StorageProvider toProvider = storage.provider(invocation, target);
             long total = Folders.size(broker.storageFolder());

@@ -49,7 +49,7 @@ public final class StorageVerifyCommand implements Command {
 
     @Override
     public ExitCode run(Invocation invocation) throws IOException {
-        Progress progress = new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
+        Progress progress = new Progress(invocation.err(), Terminal.errorIsTerminal(), System::nanoTime);
         try (StoppedBroker broker = StoppedBroker.toRead(StorageOptions.directory(invocation))) {
             Findings findings = new Findings(progress, Folders.size(broker.storageFolder()));
             verify(invocation, broker, findings);

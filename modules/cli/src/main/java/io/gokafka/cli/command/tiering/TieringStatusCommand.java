@@ -43,7 +43,7 @@ public final class TieringStatusCommand extends ClientCommand {
                     () -> TieringViews.table(state.partitions()),
                     () -> new StatusJson(TieringViews.json(state.partitions()), state.attention()));
             invocation.out().flush();
-            outages.unanswered("partition", omitted(client, state));
+            outages.noResponse("partition", omitted(client, state));
             TieringViews.warnings(state).forEach(invocation.err()::println);
         }
         return ExitCode.OK;

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /** Shows the progress of reassignments from a background thread, until it is closed. */
 public final class MoveProgress implements AutoCloseable {
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final GokafkaClient client;
     private final Predicate<TopicPartition> counts;
@@ -32,14 +32,14 @@ public final class MoveProgress implements AutoCloseable {
     public MoveProgress(GokafkaClient client, Terminal terminal, Predicate<TopicPartition> counts) {
         this.client = client;
         this.counts = counts;
-        progress = new Progress(terminal.err(), Terminal.errorIsScreen(), System::nanoTime);
+        progress = new Progress(terminal.err(), Terminal.errorIsTerminal(), System::nanoTime);
         Thread.startVirtualThread(this::follow);
     }
 
     private void follow() {
         try {
             do {
-                Thread.sleep(EVERY);
+                Thread.sleep(INTERVAL);
             } while (show(client.brokers().status().moves().stream()
                     .filter(move -> counts.test(move.partition()))
                     .toList()));
@@ -63,7 +63,7 @@ public final class MoveProgress implements AutoCloseable {
     }
 
     /** Whether the remaining bytes have decreased since the last call. */
-    public synchronized boolean takeAdvance() {
+    public synchronized boolean takeProgress() {
         boolean advanced = hasAdvanced;
         hasAdvanced = false;
         leastLeft = Long.MAX_VALUE;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Implements {@code --wait} for the commands that start reassignments. */
 final class MoveWait {
-    private static final Duration EVERY = Duration.ofMillis(500);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
 
     private MoveWait() {}
 
@@ -25,7 +25,7 @@ final class MoveWait {
             throws InterruptedException {
         try (MoveProgress _ = new MoveProgress(client, terminal, counts)) {
             do {
-                Thread.sleep(EVERY);
+                Thread.sleep(INTERVAL);
             } while (client.partitions().moving().stream()
                     .anyMatch(move -> counts.test(new TopicPartition(move.topic(), move.partition()))));
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Fetches the offsets of a topic's partitions concurrently, so that the transport can batch the requests. */
 final class PartitionOffsets {
-    private static final int AT_ONCE = 4000;
+    private static final int CONCURRENCY = 4000;
 
     private PartitionOffsets() {}
 
@@ -33,7 +33,7 @@ final class PartitionOffsets {
     static List<TopicViews.Offsets> of(Topics topics, Metadata.Topic topic, Duration atMost) {
         Deadline deadline = Deadline.in(atMost);
         ExecutorService executor =
-                Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory());
+                Executors.newFixedThreadPool(CONCURRENCY, Thread.ofVirtual().factory());
         try {
             List<Future<TopicViews.Offsets>> asked = topic.partitions().stream()
                     .map(partition -> executor.submit(() -> of(topics, topic.name(), partition)))

@@ -43,15 +43,15 @@ record TopicJson(
     }
 
     /** With settings, offsets, reassignments and tiering. */
-    static TopicJson of(TopicViews.Whole whole) {
-        List<?> partitions = whole.topic().partitions().stream()
-                .map(each -> Json.merge(partition(each), details(whole, each.partition())))
+    static TopicJson of(TopicViews.Description description) {
+        List<?> partitions = description.topic().partitions().stream()
+                .map(each -> Json.merge(partition(each), details(description, each.partition())))
                 .toList();
         return of(
-                whole.topic(),
-                Optional.of(SettingViews.json(whole.settings())),
+                description.topic(),
+                Optional.of(SettingViews.json(description.settings())),
                 partitions,
-                whole.tiering().partitions());
+                description.tiering().partitions());
     }
 
     private static TopicJson of(
@@ -79,9 +79,9 @@ record TopicJson(
                 partition.available());
     }
 
-    private static PartitionDetails details(TopicViews.Whole whole, int partition) {
-        TopicViews.Offsets offsets = whole.offsets().get(partition);
-        ListReassignments.Reassignment move = whole.moves().get(partition);
+    private static PartitionDetails details(TopicViews.Description description, int partition) {
+        TopicViews.Offsets offsets = description.offsets().get(partition);
+        ListReassignments.Reassignment move = description.moves().get(partition);
         return new PartitionDetails(
                 move == null ? List.of() : move.adding(),
                 move == null ? List.of() : move.removing(),

@@ -34,7 +34,7 @@ public final class TopicViews {
      * @param moves the reassignments in progress, by partition
      * @param tiering has no partitions unless the topic is tiered
      */
-    record Whole(
+    record Description(
             Metadata.Topic topic,
             List<Offsets> offsets,
             List<DescribeConfig.Entry> settings,
@@ -79,18 +79,18 @@ public final class TopicViews {
                 || topic.partitions().getFirst().replicas().size() >= topic.replicationFactor();
     }
 
-    static Table partitions(Whole whole) {
+    static Table partitions(Description description) {
         Table table =
                 Table.of("PARTITION", "LEADER", "EPOCH", "REPLICAS", "ISR", "MOVING", "START OFFSET", "END OFFSET");
-        whole.topic().partitions().forEach(p -> {
-            Offsets known = whole.offsets().get(p.partition());
+        description.topic().partitions().forEach(p -> {
+            Offsets known = description.offsets().get(p.partition());
             table.row(
                     p.partition(),
                     p.leader().map(Object::toString).orElse(""),
                     p.term(),
                     joined(p.replicas()),
                     joined(p.available()),
-                    whole.moving(p.partition()),
+                    description.moving(p.partition()),
                     text(known.first()),
                     text(known.end()));
         });

@@ -88,7 +88,7 @@ public final class TopicsAlterCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {
         List<String> names = TopicOptions.names(invocation);
-        settings.warnOfSlips(invocation);
+        settings.warnOfMissingUnits(invocation);
         List<Change> changes = changes();
         if (changes.isEmpty() && partitions == null && factor == null) {
             throw CliException.usage(

@@ -68,7 +68,7 @@ public final class TopicsCreateCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) throws InterruptedException {
         List<String> names = TopicOptions.names(invocation);
         Map<String, String> settings = NameValue.parse("--config", configs);
-        SettingOptions.warnOfSlips(settings, invocation);
+        SettingOptions.warnOfMissingUnits(settings, invocation);
         List<List<BrokerId>> places =
                 replicas.stream().map(ids -> BrokerIds.ids("--replicas", ids)).toList();
         if (!places.isEmpty() && (partitions != null || replicationFactor != null)) {
@@ -105,7 +105,7 @@ public final class TopicsCreateCommand extends ClientCommand {
             List<List<BrokerId>> places,
             Map<String, String> settings)
             throws InterruptedException {
-        NewTopic waiting = new NewTopic(client, invocation.err(), connection.timeout());
+        LeaderWait waiting = new LeaderWait(client, invocation.err(), connection.timeout());
         Optional<Metadata.Topic> created = create(client, name, places, settings);
         if (created.isEmpty()) {
             Metadata.Topic there = client.topics().describe(name);
@@ -113,7 +113,7 @@ public final class TopicsCreateCommand extends ClientCommand {
             return;
         }
         Metadata.Topic topic = waiting.await(created.get());
-        long missing = NewTopic.withoutLeader(topic);
+        long missing = LeaderWait.withoutLeader(topic);
         String text = "created topic " + name + " with "
                 + Amounts.plural(topic.partitions().size(), "partition") + ", replication factor "
                 + TopicViews.factor(topic)

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
                 than they could. If there is no metadata leader, reassignments are omitted with a warning.
                 """)
 public final class TopicsDescribeCommand extends ClientCommand {
-    private static final Duration FOR_OFFSETS = Duration.ofSeconds(15);
+    private static final Duration OFFSETS_TIMEOUT = Duration.ofSeconds(15);
 
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {
@@ -58,29 +58,29 @@ public final class TopicsDescribeCommand extends ClientCommand {
     private void describe(Invocation invocation, GokafkaClient client, Metadata.Topic topic, OutageWarnings outages) {
         String name = topic.name();
         List<TopicViews.Offsets> offsets =
-                PartitionOffsets.of(client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
-        TopicViews.Whole whole = new TopicViews.Whole(
+                PartitionOffsets.of(client.topics(), topic, connection.timeout().orElse(OFFSETS_TIMEOUT));
+        TopicViews.Description description = new TopicViews.Description(
                 topic,
                 offsets,
                 ifAllowed(() -> client.topics().settings(name)),
                 moves(invocation, client, name),
                 tiering(client, topic));
         if (!output.isJson()) {
-            invocation.out().text(heading(whole));
+            invocation.out().text(heading(description));
         }
-        output.show(invocation.out(), () -> TopicViews.partitions(whole), () -> TopicJson.of(whole));
-        if (!output.isJson() && !whole.tiering().partitions().isEmpty()) {
+        output.show(invocation.out(), () -> TopicViews.partitions(description), () -> TopicJson.of(description));
+        if (!output.isJson() && !description.tiering().partitions().isEmpty()) {
             invocation.out().text("\nTiered storage:\n");
             invocation
                     .out()
-                    .text(TieringViews.table(whole.tiering().partitions()).render());
+                    .text(TieringViews.table(description.tiering().partitions()).render());
         }
         invocation.out().flush();
-        outages.unanswered(
+        outages.noResponse(
                 "partition",
                 ClusterAccess.partitionsOf(topic).stream()
                         .filter(each -> offsets.get(each.partition()).end().isEmpty()));
-        TieringViews.warnings(whole.tiering()).forEach(invocation.err()::println);
+        TieringViews.warnings(description.tiering()).forEach(invocation.err()::println);
         warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
         if (topic.lowestFactor() > 0) {
             invocation
@@ -120,13 +120,13 @@ public final class TopicsDescribeCommand extends ClientCommand {
                                         + problem + "; see 'gokafka topics move'"))));
     }
 
-    private static String heading(TopicViews.Whole whole) {
-        Metadata.Topic topic = whole.topic();
+    private static String heading(TopicViews.Description description) {
+        Metadata.Topic topic = description.topic();
         return "Topic:               " + topic.name() + "\nID:                  " + topic.id()
                 + "\nReplication factor:  " + TopicViews.factor(topic) + "\nSettings:            "
-                + (whole.settings().isEmpty()
+                + (description.settings().isEmpty()
                         ? "hidden (requires the describe-configs permission)"
-                        : SettingViews.changed(whole.settings()))
+                        : SettingViews.changed(description.settings()))
                 + "\n\n";
     }
 

@@ -154,11 +154,11 @@ public final class TopicsMoveCommand extends ClientCommand {
         List<BrokerId> targets = to == null ? List.of() : BrokerIds.ids("--to", to);
         try (GokafkaClient client = connection.connect(invocation)) {
             topic.ifPresent(client.topics()::describe); // a misspelled topic has no reassignments, but must not succeed
-            Predicate<Reassignment> isMeant =
+            Predicate<Reassignment> isSelected =
                     move -> topic.map(move.topic()::equals).orElse(true)
                             && source.map(move.removing()::contains).orElse(true);
             if (cancel) {
-                cancelMany(invocation, client, moving(client, isMeant));
+                cancelMany(invocation, client, moving(client, isSelected));
                 return;
             }
             List<PlannedMove> moves = client.partitions().move(new MoveReplicas(topic, source, targets, true));
@@ -169,7 +169,7 @@ public final class TopicsMoveCommand extends ClientCommand {
             }
             Set<TopicPartition> awaited = new HashSet<>(MoveWait.targets(moves).keySet());
             if (waits && !dryRun) {
-                awaited.addAll(moving(client, isMeant)); // an earlier run may have started them
+                awaited.addAll(moving(client, isSelected)); // an earlier run may have started them
                 MoveWait.untilEnded(client, invocation.terminal(), awaited::contains);
                 MoveWait.checkArrived(client, MoveWait.targets(moves));
             }
@@ -177,9 +177,9 @@ public final class TopicsMoveCommand extends ClientCommand {
         }
     }
 
-    private static List<TopicPartition> moving(GokafkaClient client, Predicate<Reassignment> isMeant) {
+    private static List<TopicPartition> moving(GokafkaClient client, Predicate<Reassignment> isSelected) {
         return client.partitions().moving().stream()
-                .filter(isMeant)
+                .filter(isSelected)
                 .map(move -> new TopicPartition(move.topic(), move.partition()))
                 .toList();
     }

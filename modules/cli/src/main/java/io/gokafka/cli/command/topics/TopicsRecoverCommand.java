@@ -80,14 +80,14 @@ public final class TopicsRecoverCommand extends ClientCommand {
                         .filter(broker -> !broker.alive())
                         .forEach(lost -> invocation.out().line(nextFor(lost.id())));
             }
-            boolean allGoOn = outcomes.stream().allMatch(o -> o.failure().isEmpty());
-            if (!allGoOn && !acceptLoss) {
+            boolean allRecovered = outcomes.stream().allMatch(o -> o.failure().isEmpty());
+            if (!allRecovered && !acceptLoss) {
                 checkSomeReplicaRuns(client, outcomes, now);
                 throw CliException.usage("skipped partitions that could lose acknowledged records. "
                         + "If the brokers are only down, start them and the partitions will elect leaders automatically. "
                         + "If they are permanently lost, pass --accept-loss");
             }
-            return allGoOn ? ExitCode.OK : ExitCode.FAILED;
+            return allRecovered ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
@@ -122,8 +122,8 @@ public final class TopicsRecoverCommand extends ClientCommand {
                     ? Optional.of(new Outcome(partition, ""))
                     : Optional.empty();
         } catch (RequestException | OperationTimeoutException e) {
-            if (e instanceof RequestException refusal && refusal.code() == ErrorCode.UNSUPPORTED && !acceptLoss) {
-                throw refusal;
+            if (e instanceof RequestException rejection && rejection.code() == ErrorCode.UNSUPPORTED && !acceptLoss) {
+                throw rejection;
             }
             return Optional.of(new Outcome(partition, String.valueOf(e.getMessage())));
         }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * The files that secure one cluster. Only their owner can read them, and each is replaced atomically. All brokers share one certificate,
  * because every broker has all permissions anyway.
  */
-public record SecureFolder(Path path) {
+public record SecureDirectory(Path path) {
     /** The default directory. */
     public static final String DEFAULT = "secure";
 
@@ -111,7 +111,7 @@ public record SecureFolder(Path path) {
                 own.getCertificate())));
         // During a CA rotation, brokers may present a certificate from either CA.
         String trusted =
-                certificatesIn("ca.pem").stream().map(SecureFolder::pem).collect(Collectors.joining());
+                certificatesIn("ca.pem").stream().map(SecureDirectory::pem).collect(Collectors.joining());
         write(files.getFirst(), certificate(own) + key(own));
         write(files.getLast(), Templates.clientWithCertificate(certificate(own), key(own), trusted));
         return files;
@@ -124,7 +124,7 @@ public record SecureFolder(Path path) {
             String valid = Stream.concat(certificatesIn(ISSUED).stream(), certificates)
                     .filter(each -> each.getNotAfter().toInstant().isAfter(now))
                     .distinct()
-                    .map(SecureFolder::pem)
+                    .map(SecureDirectory::pem)
                     .collect(Collectors.joining());
             if (!valid.isEmpty()) { // a file without a certificate cannot be read
                 write(path.resolve(ISSUED), valid);

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  *
  * @param properties the file with the TLS settings and credentials
  */
-public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties, Optional<String> context) {
+public record SelectedCluster(List<HostPort> addresses, Optional<Path> properties, Optional<String> context) {
     /** Takes the values of the three flags. Warns if two sources name different clusters. */
-    static ChosenCluster of(
+    static SelectedCluster of(
             Terminal terminal, Optional<String> bootstrap, Optional<Path> config, Optional<String> context) {
         if (context.isPresent() && (bootstrap.isPresent() || config.isPresent())) {
             throw CliException.usage(
@@ -33,7 +33,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
         Optional<Path> file = config.or(
                 () -> terminal.variable(ConnectionOptions.CONFIG_VARIABLE).map(Path::of));
         if (bootstrap.isPresent()) {
-            return new ChosenCluster(addresses("--bootstrap-server", bootstrap.get()), file, Optional.empty());
+            return new SelectedCluster(addresses("--bootstrap-server", bootstrap.get()), file, Optional.empty());
         }
         Optional<String> variable = terminal.variable(ConnectionOptions.VARIABLE);
         Optional<String> selected = Contexts.selected(terminal);
@@ -43,16 +43,16 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
             if (terminal.isAttended()) {
                 terminal.err().println("gokafka: context " + TerminalText.printable(selected.get()));
             }
-            ChosenCluster saved = ofContext(terminal, selected.get());
-            return new ChosenCluster(saved.addresses(), file.or(saved::properties), selected);
+            SelectedCluster saved = ofContext(terminal, selected.get());
+            return new SelectedCluster(saved.addresses(), file.or(saved::properties), selected);
         }
-        ChosenCluster chosen = new ChosenCluster(
+        SelectedCluster chosen = new SelectedCluster(
                 named.orElse(List.of(HostPort.parse(ConnectionOptions.DEFAULT))), file, Optional.empty());
         String source = variable.isPresent()
                 ? ConnectionOptions.VARIABLE
                 : file.map(Path::toString).orElse("");
         selected.ifPresent(name -> chosen.warn(terminal, source, "context " + name));
-        file.map(ChosenCluster::overridden)
+        file.map(SelectedCluster::overridden)
                 .filter(other ->
                         !other.isEmpty() && Collections.disjoint(spellings(other), spellings(chosen.addresses)))
                 .ifPresent(other -> chosen.warn(
@@ -60,14 +60,14 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
         return chosen;
     }
 
-    private static ChosenCluster ofContext(Terminal terminal, String name) {
+    private static SelectedCluster ofContext(Terminal terminal, String name) {
         Path file = Contexts.required(terminal).file(name);
         List<HostPort> addresses = ClientConfig.bootstrapServersOf(file);
         if (addresses.isEmpty()) {
             throw CliException.usage(
                     file + " has no bootstrap.servers; save the context again with 'gokafka contexts add --replace'");
         }
-        return new ChosenCluster(addresses, Optional.of(file), Optional.of(name));
+        return new SelectedCluster(addresses, Optional.of(file), Optional.of(name));
     }
 
     /** Overridden addresses may be invalid, such as a template's placeholder. */

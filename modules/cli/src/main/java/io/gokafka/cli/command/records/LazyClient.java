@@ -15,25 +15,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Connects on first use, so that a command can validate its input without a cluster. Not thread-safe. */
-final class LateClient implements AutoCloseable {
+final class LazyClient implements AutoCloseable {
     /** Longer than a metadata leader election. */
     private static final Duration PRODUCER_ID_TIMEOUT = Duration.ofSeconds(8);
 
     private final ConnectionOptions connection;
     private final Invocation invocation;
-    private final Duration usualTimeout;
+    private final Duration defaultTimeout;
     private @Nullable GokafkaClient client;
     private @Nullable SchemaCodec codec;
 
-    LateClient(ConnectionOptions connection, Invocation invocation, Duration usualTimeout) {
+    LazyClient(ConnectionOptions connection, Invocation invocation, Duration defaultTimeout) {
         this.connection = connection;
         this.invocation = invocation;
-        this.usualTimeout = usualTimeout;
+        this.defaultTimeout = defaultTimeout;
     }
 
     GokafkaClient get() {
         if (client == null) {
-            client = connection.connect(invocation, usualTimeout);
+            client = connection.connect(invocation, defaultTimeout);
         }
         return client;
     }

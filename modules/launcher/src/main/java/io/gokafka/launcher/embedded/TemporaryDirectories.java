@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  *
  * <p>Thread-safe.
  */
-final class TemporaryFolders {
-    private static final System.Logger LOG = System.getLogger(TemporaryFolders.class.getName());
+final class TemporaryDirectories {
+    private static final System.Logger LOG = System.getLogger(TemporaryDirectories.class.getName());
 
     /** A running broker may create or delete a file during an attempt. */
     private static final int ATTEMPTS = 5;
 
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();
 
-    TemporaryFolders() {
+    TemporaryDirectories() {
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform()
                         .name("gokafka-test-cleanup")

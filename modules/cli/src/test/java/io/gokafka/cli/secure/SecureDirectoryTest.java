@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-class SecureFolderTest {
+class SecureDirectoryTest {
     /** One test, because each certificate starts a keytool process. */
     @Test
     void certificatesAreMadeAndRevokedWhileTheAuthorityIsChanged(@TempDir Path root) throws Exception {
-        SecureFolder old = new SecureFolder(Path.of("").toAbsolutePath().relativize(root.resolve("old")));
-        SecureFolder next = new SecureFolder(root.resolve("next"));
+        SecureDirectory old = new SecureDirectory(Path.of("").toAbsolutePath().relativize(root.resolve("old")));
+        SecureDirectory next = new SecureDirectory(root.resolve("next"));
         old.init(List.of(), 1);
         next.init(List.of(), 1);
         assertTrue(Files.readAllLines(old.path().resolve("kcat.conf"))
@@ -56,7 +56,7 @@ class SecureFolderTest {
                                 overwritten.getSerialNumber(),
                                 first(next, "clients/ann.pem").getSerialNumber(),
                                 replaced.getSerialNumber())),
-                lists.stream().map(SecureFolderTest::serials).toList());
+                lists.stream().map(SecureDirectoryTest::serials).toList());
         lists.getLast().verify(next.authority().getCertificate().getPublicKey());
 
         revoker.checkNoneIsLeft("ann");
@@ -95,7 +95,7 @@ class SecureFolderTest {
                 .collect(Collectors.toSet());
     }
 
-    private static X509Certificate first(SecureFolder folder, String name) {
+    private static X509Certificate first(SecureDirectory folder, String name) {
         return folder.certificatesIn(name).getFirst();
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class FirstContactTest {
+class BootstrapSearchTest {
     private static final byte[] SETTINGS_AND_ACK = {0, 0, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 4, 1, 0, 0, 0, 0};
 
     private final List<String> notes = new ArrayList<>();
@@ -44,14 +44,14 @@ class FirstContactTest {
                 "nothing is listening on " + nobody
                         + "; start a local cluster with 'gokafka cluster', or connect to a running"
                         + " broker with --bootstrap-server HOST:PORT",
-                refusal(nobody));
+                rejection(nobody));
     }
 
     @Test
     void brokersOfAnotherClusterAreNamedAndNotUsed() throws Exception {
         try (ServerSocket other = answering(SETTINGS_AND_ACK)) {
             machine = () -> new LocalBrokers(List.of(process(2, 1, "gokafka server --grpc-addr " + at(other))));
-            assertTrue(refusal(closedPort())
+            assertTrue(rejection(closedPort())
                     .contains("; brokers are running on this machine at " + at(other) + "; select one"));
         }
     }
@@ -61,17 +61,18 @@ class FirstContactTest {
         usual = Duration.ofMillis(1200);
         try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
             long start = System.nanoTime();
-            String refusal = refusal(at(silent));
+            String rejection = rejection(at(silent));
 
             assertTrue(System.nanoTime() - start >= usual.toNanos());
-            assertTrue(refusal.matches(".* (does not respond|is not responding); the broker may be busy.*"), refusal);
+            assertTrue(
+                    rejection.matches(".* (does not respond|is not responding); the broker may be busy.*"), rejection);
         }
     }
 
     @Test
     void portForKafkaClientsLeadsToTheGrpcPort() throws Exception {
         try (ServerSocket broker = answering(SETTINGS_AND_ACK);
-                ServerSocket kafka = answering(goodbye("This is the port for Kafka clients. gRPC clients connect to "
+                ServerSocket kafka = answering(goAway("This is the port for Kafka clients. gRPC clients connect to "
                         + at(broker) + " (grpc-addr)."))) {
             assertEquals(new Contact(List.of(at(broker)), false), await(at(kafka)));
         }
@@ -80,7 +81,7 @@ class FirstContactTest {
     @Test
     void otherProtocolsAreToldAtOnce() throws Exception {
         try (ServerSocket ssh = answering("SSH-2.0-x\r\n".getBytes(StandardCharsets.US_ASCII))) {
-            assertEquals(at(ssh) + " belongs to another program that does not speak gRPC", refusal(at(ssh)));
+            assertEquals(at(ssh) + " belongs to another program that does not speak gRPC", rejection(at(ssh)));
         }
     }
 
@@ -122,17 +123,17 @@ class FirstContactTest {
     }
 
     private Contact await(HostPort... addresses) throws InterruptedException {
-        return new FirstContact(new Search(List.of(addresses), false, Optional.empty(), usual, notes::add), machine)
+        return new BootstrapSearch(new Search(List.of(addresses), false, Optional.empty(), usual, notes::add), machine)
                 .await();
     }
 
-    private String refusal(HostPort address) {
+    private String rejection(HostPort address) {
         return String.valueOf(
                 assertThrows(CliException.class, () -> await(address)).getMessage());
     }
 
     /** Empty settings, and GOAWAY with a reason. */
-    private static byte[] goodbye(String reason) {
+    private static byte[] goAway(String reason) {
         byte[] frames = new byte[9 + 17 + reason.length()];
         frames[3] = 4;
         frames[11] = (byte) (8 + reason.length());

@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
  *
  * <p>Single use, and not thread-safe.
  */
-public final class FirstContact {
+public final class BootstrapSearch {
     private static final long PAUSE_MILLIS = 100;
-    private static final Duration BETWEEN_SCANS = Duration.ofMillis(500);
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
     private static final Duration FIRST_NOTE = Duration.ofSeconds(2);
-    private static final Duration BETWEEN_NOTES = Duration.ofSeconds(10);
+    private static final Duration NOTE_INTERVAL = Duration.ofSeconds(10);
     private static final int MAX_LISTED = 5;
 
     private record Seen(HostPort address, Finding finding) {}
@@ -40,11 +40,11 @@ public final class FirstContact {
     private Duration nextNote = FIRST_NOTE;
 
     /** Prepares a search. */
-    public FirstContact(Search search) {
+    public BootstrapSearch(Search search) {
         this(search, LocalBrokers::scan);
     }
 
-    FirstContact(Search search, Supplier<LocalBrokers> machine) {
+    BootstrapSearch(Search search, Supplier<LocalBrokers> machine) {
         this.search = search;
         this.machine = machine;
     }
@@ -80,7 +80,7 @@ public final class FirstContact {
         if ((isRefused() || now.compareTo(BootstrapDeadline.REFUSED) >= 0) && now.compareTo(nextScan) >= 0) {
             local = machine.get();
             local.sameCluster(search.addresses()).forEach(this::watch);
-            nextScan = now.plus(BETWEEN_SCANS);
+            nextScan = now.plus(SCAN_INTERVAL);
         }
         if (bootstrapDeadline.isOver(
                 now, isRefused(), local.responsibleFor(search.addresses()).isPresent())) {
@@ -88,7 +88,7 @@ public final class FirstContact {
         }
         if (now.compareTo(nextNote) >= 0) {
             search.notes().accept("waiting for a broker (" + now.toSeconds() + " s): " + found() + starting());
-            nextNote = now.plus(BETWEEN_NOTES);
+            nextNote = now.plus(NOTE_INTERVAL);
         }
     }
 
@@ -100,11 +100,11 @@ public final class FirstContact {
     private void watch(HostPort address) {
         if (findings.putIfAbsent(address, new Finding.Silent(address + " is not responding")) == null) {
             // A DNS lookup would pin a virtual thread's carrier.
-            Thread.ofPlatform().daemon().name("looks-at-" + address).start(() -> lookUntilEnd(address));
+            Thread.ofPlatform().daemon().name("looks-at-" + address).start(() -> probeUntilDone(address));
         }
     }
 
-    private void lookUntilEnd(HostPort address) {
+    private void probeUntilDone(HostPort address) {
         Probe probe = new Probe(address, search.hasTls(), (port, timeout) -> new Port(port, timeout).look());
         try {
             Finding finding;

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Waits until a new topic's partitions have leaders, which can take minutes for thousands of them. */
-final class NewTopic {
+final class LeaderWait {
     /** Without an explicit timeout, gives up after this long without a new leader, because brokers may be down. */
-    private static final Duration STANDSTILL = Duration.ofSeconds(15);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration QUIET = Duration.ofSeconds(1);
     private static final long FIRST_PAUSE_MILLIS = 20;
@@ -31,7 +31,7 @@ final class NewTopic {
      *
      * @param timeout the user's timeout for the whole operation, if any
      */
-    NewTopic(GokafkaClient client, PrintStream err, Optional<Duration> timeout) {
+    LeaderWait(GokafkaClient client, PrintStream err, Optional<Duration> timeout) {
         this.client = client;
         this.err = err;
         deadline = timeout.map(Deadline::in);
@@ -46,7 +46,7 @@ final class NewTopic {
     Metadata.Topic await(Metadata.Topic created) throws InterruptedException {
         Metadata.Topic topic = created;
         long missing = withoutLeader(topic);
-        Deadline stalled = Deadline.in(STANDSTILL);
+        Deadline stalled = Deadline.in(STALL_TIMEOUT);
         long pause = FIRST_PAUSE_MILLIS;
         boolean shown = false;
         while (missing > 0 && !deadline.orElse(stalled).passed()) {
@@ -54,9 +54,9 @@ final class NewTopic {
             pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
             topic = described(topic);
             long now = withoutLeader(topic);
-            stalled = now < missing ? Deadline.in(STANDSTILL) : stalled;
+            stalled = now < missing ? Deadline.in(STALL_TIMEOUT) : stalled;
             missing = now;
-            if (Terminal.errorIsScreen() && quiet.passed()) {
+            if (Terminal.errorIsTerminal() && quiet.passed()) {
                 err.print("\r" + (topic.partitions().size() - missing) + " of "
                         + Amounts.plural(topic.partitions().size(), "partition") + " ready ");
                 err.flush();

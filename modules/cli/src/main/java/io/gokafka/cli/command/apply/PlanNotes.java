@@ -8,14 +8,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The notes that a run reports besides its steps. Each is also printed as a warning. Thread-safe. */
-final class Remarks {
+final class PlanNotes {
     private static final int MAX_NAMES = 10;
 
     private final Consumer<String> warnings;
     private final Set<String> remaining = new ConcurrentSkipListSet<>();
     private final Set<String> unchecked = new ConcurrentSkipListSet<>();
 
-    Remarks(Consumer<String> warnings) {
+    PlanNotes(Consumer<String> warnings) {
         this.warnings = warnings;
     }
 

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads records into the sink, up to the end offsets at the start or until it is stopped. Not thread-safe. */
-final class Reading {
+final class ConsumeLoop {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** A position can reach the end without returning a record, in which case the poll waits for its full timeout. */
@@ -75,7 +75,7 @@ final class Reading {
             Optional<Integer> last,
             Optional<TimeRange> times) {}
 
-    Reading(GokafkaClient client, Consumer consumer, RecordSink sink, Plan plan) {
+    ConsumeLoop(GokafkaClient client, Consumer consumer, RecordSink sink, Plan plan) {
         this.client = client;
         this.consumer = consumer;
         this.sink = sink;
@@ -235,7 +235,7 @@ final class Reading {
         }
         if (isBeforeEnd && !sink.isFull() && isPrinted(record)) {
             sink.write(record);
-            commits.handed(record);
+            commits.printed(record);
         }
     }
 

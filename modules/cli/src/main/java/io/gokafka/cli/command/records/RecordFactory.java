@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the destination
  * @param headers called once per record
- * @param keys encodes keys that have a schema; throws {@link PartEncoder.Misfit}
+ * @param keys encodes keys that have a schema; throws {@link PartEncoder.Mismatch}
  * @param values the same for values
  */
-record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, PartEncoder keys, PartEncoder values) {
+record RecordFactory(
+        TargetOptions.Target target, Supplier<List<Header>> headers, PartEncoder keys, PartEncoder values) {
     ProducerRecord make(byte @Nullable [] key, byte @Nullable [] value) {
         ProducerRecord record = ProducerRecord.of(
                 target.topic(), keys.encode(key, Optional.empty()), values.encode(value, Optional.empty()));

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * Implements {@code consume --queue}. It prints a share group's records before acknowledging them, so a crash can repeat records but not
  * lose them. Not thread-safe.
  */
-final class QueueReading {
+final class QueueLoop {
     private static final int BATCH = 500;
     private static final Duration WAIT = Duration.ofMillis(500);
 
@@ -38,7 +38,7 @@ final class QueueReading {
     private final String topic;
     private volatile boolean isStopped;
 
-    QueueReading(Invocation invocation, GokafkaClient client, RecordSink sink, QueueOptions options, String topic) {
+    QueueLoop(Invocation invocation, GokafkaClient client, RecordSink sink, QueueOptions options, String topic) {
         this.invocation = invocation;
         this.client = client;
         this.sink = sink;

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * Prevents starting an empty broker by mistake, which happens when a new version is unpacked next to the old one and started without its
  * configuration.
  */
-final class NewBroker {
+final class EmptyBrokerGuard {
     private static final int MAX_NAMES = 9;
 
-    private NewBroker() {}
+    private EmptyBrokerGuard() {}
 
     /**
      * Refuses to start a broker that has no data and no explicit ID, if other brokers have data there or the older installation is
@@ -29,7 +29,7 @@ final class NewBroker {
      * @param data its data directory
      */
     static void check(LoadedConfig config, String source, Path data) {
-        if (isMeant(config) || Broker.isMember(data)) {
+        if (isSelected(config) || Broker.isMember(data)) {
             return;
         }
         String id = config.settings().get(IdentityKeys.ID).value();
@@ -41,18 +41,18 @@ final class NewBroker {
         String found = others.isEmpty()
                 ? "a neighboring installation is configured in " + older.get()
                 : data.getParent() + " contains data for " + String.join(", ", others);
-        String goOn = others.isEmpty() ? "" : ", or select the broker with --id " + others.getFirst();
+        String remedy = others.isEmpty() ? "" : ", or select the broker with --id " + others.getFirst();
         throw new ConfigException(
                 found + ", but this configuration (" + source + ") does not specify a broker, so a new one, '" + id
                         + "', would start empty. To keep using the existing data, pass its configuration with --config "
-                        + older.map(Path::toString).orElse("FILE") + " or GOKAFKA_CONFIG" + goOn
+                        + older.map(Path::toString).orElse("FILE") + " or GOKAFKA_CONFIG" + remedy
                         + "; to start a new broker, pass --id "
                         + id);
     }
 
     /** Advice for a broker without an explicit ID whose data is next to other brokers' data, as after {@code gokafka cluster}. */
-    static Optional<String> adviceOnNeighbours(LoadedConfig config, Path data) {
-        if (isMeant(config) || !Broker.isMember(data)) {
+    static Optional<String> adviceOnNeighbors(LoadedConfig config, Path data) {
+        if (isSelected(config) || !Broker.isMember(data)) {
             return Optional.empty();
         }
         List<String> all = beside(data);
@@ -65,7 +65,7 @@ final class NewBroker {
                                 + " and run 'gokafka cluster'; for a new single broker, choose another directory with --data-dir");
     }
 
-    private static boolean isMeant(LoadedConfig config) {
+    private static boolean isSelected(LoadedConfig config) {
         return config.origin(IdentityKeys.ID).isPresent()
                 || config.origin(IdentityKeys.DATA_DIR).isPresent()
                 || config.origin(IdentityKeys.JOIN_ADDR).isPresent();

@@ -5,25 +5,25 @@ import java.util.Arrays;
 import java.util.List;
 
 /** How to complete a value. */
-sealed interface Wanted {
+sealed interface ValueKind {
     /** One of a fixed set of words. */
-    record Words(List<String> words) implements Wanted {}
+    record Words(List<String> words) implements ValueKind {}
 
     /** A file, or only a directory. */
-    record File(boolean folder) implements Wanted {}
+    record File(boolean folder) implements ValueKind {}
 
     /**
      * A name from the cluster.
      *
      * @param kind the command that lists them: {@code topics}, {@code groups}, {@code transactions} or {@code brokers}
      */
-    record Named(String kind) implements Wanted {}
+    record Named(String kind) implements ValueKind {}
 
     /** A value that cannot be completed. */
-    record Other() implements Wanted {}
+    record Other() implements ValueKind {}
 
     /** How to complete a flag's value. */
-    static Wanted value(Flag flag) {
+    static ValueKind value(Flag flag) {
         return switch (flag.name()) {
             case "--topic" -> new Named("topics");
             case "--group", "--queue" -> new Named("groups");
@@ -32,7 +32,7 @@ sealed interface Wanted {
     }
 
     /** How to complete a command's first positional argument. */
-    static Wanted argument(String command, String arguments) {
+    static ValueKind argument(String command, String arguments) {
         String group = command.split(" ")[0];
         if (arguments.contains("TOPIC")) {
             return new Named("topics");
@@ -43,7 +43,7 @@ sealed interface Wanted {
         return exists ? new Named(group) : of(arguments);
     }
 
-    private static Wanted of(String placeholder) {
+    private static ValueKind of(String placeholder) {
         return switch (placeholder) {
             case "FILE" -> new File(false);
             case "FOLDER", "DIR" -> new File(true);
