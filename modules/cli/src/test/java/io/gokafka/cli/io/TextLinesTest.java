@@ -34,7 +34,7 @@ class TextLinesTest {
     void aShortFirstLineDoesNotWaitForMoreInput() throws IOException {
         InputStream stalled = new ByteArrayInputStream(new byte[] {'a', '\n'}) {
             @Override
-            public int read(byte[] target, int offset, int length) {
+            public synchronized int read(byte[] target, int offset, int length) {
                 assertTrue(available() > 0, "this read would block");
                 return super.read(target, offset, length);
             }
@@ -55,12 +55,12 @@ class TextLinesTest {
     private static InputStream byteByByte(String text) {
         return new ByteArrayInputStream(text.getBytes(UTF_8)) {
             @Override
-            public int read(byte[] target, int offset, int length) {
+            public synchronized int read(byte[] target, int offset, int length) {
                 return super.read(target, offset, Math.min(length, 1));
             }
 
             @Override
-            public int available() {
+            public synchronized int available() {
                 return 0;
             }
         };
