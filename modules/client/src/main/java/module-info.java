@@ -1,10 +1,8 @@
 /**
- * The Java client that applications and the command line use: producer, consumer and administration.
+ * The Java client, with a producer, consumers and administrative operations, for applications and the command line.
  *
- * <p>Only {@code io.gokafka.client} is for applications. The network is reached through a
- * {@link io.gokafka.api.transport.ClientTransportProvider}, found as a service or passed in; no transport is named here.
- *
- * @uses io.gokafka.api.transport.ClientTransportProvider when no provider is passed in
+ * <p>It reaches the network through a {@link io.gokafka.api.transport.ClientTransportProvider}, which is passed in or found as a service,
+ * so it depends on no particular transport. @uses io.gokafka.api.transport.ClientTransportProvider if no provider is passed in
  */
 module io.gokafka.client {
     requires transitive io.gokafka.api;

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Administration of users, rules and quotas. A change is durable when its method returns, and all brokers follow it within moments. Fails as
- * {@link GokafkaClient} says. Safe for use by several threads.
+ * Manages users, ACLs and quotas. A change is durable when its method returns, and reaches all brokers within moments. Methods fail as
+ * described in {@link GokafkaClient}. Thread-safe.
  *
  * {@snippet :
  * void letRead(GokafkaClient client, String user, String password) {
@@ -43,16 +43,16 @@ public final class Access {
         this.caller = caller;
     }
 
-    /** Creates a user; {@code USER_EXISTS} when there is one. Only salted hashes of the password are sent. */
+    /** Creates a user, or fails with {@code USER_EXISTS}. Only salted hashes of the password are sent. */
     public void createUser(String name, String password) {
         alter(new AlterUser(name, credentials(password), List.of(), Optional.of(false)), ErrorCode.USER_EXISTS);
     }
 
-    /** Changes a password, which ends the user's sessions unless the password is the same; {@code UNKNOWN_USER} when there is no such user. */
+    /** Changes a password, or fails with {@code UNKNOWN_USER}. This ends the user's sessions unless the password is unchanged. */
     public void changePassword(String name, String password) {
         List<ScramCredential> fresh = credentials(password);
         List<ScramCredential> set = new ArrayList<>();
-        // A user who may change users can be denied to list them.
+        // A user who may alter users may still be denied permission to list them.
         caller
                 .ask(
                         new DescribeUsers(),
@@ -67,49 +67,52 @@ public final class Access {
         caller.ask(new AlterUser(name, set, List.of(), Optional.of(true)));
     }
 
-    /** Deletes a user, which ends its sessions. Its rules and quotas stay, as in Kafka. A user without a password can be deleted if an ACL names that user. */
+    /**
+     * Deletes a user and ends their sessions. As in Kafka, their ACLs and quotas remain. A user without a password can be deleted if an ACL
+     * names them.
+     */
     public void deleteUser(String name) {
         alter(
                 new AlterUser(name, List.of(), List.of(ScramMechanism.values()), Optional.of(true)),
                 ErrorCode.UNKNOWN_USER);
     }
 
-    /** The users that have a password, by name. */
+    /** The users that have a password, sorted by name. */
     public List<DescribeUsers.User> users() {
         return caller.ask(new DescribeUsers()).users();
     }
 
-    /** The traffic, connections and throttled time of each user. A broker that does not answer is no error: the result names that broker. */
+    /** Each user's traffic, connections and throttled time. An unresponsive broker is not an error, and is listed in the result. */
     public DescribeUserUsage.Result usage() {
         return caller.ask(new DescribeUserUsage());
     }
 
-    /** Adds rules, all or none. One that is there already is no error. */
+    /** Adds ACLs atomically. Adding an existing one is not an error. */
     public void addRules(List<Acl> rules) {
         caller.ask(new AlterAcls(rules, List.of()));
     }
 
-    /** Removes the rules that any of the filters selects, and returns them. */
+    /** Removes the ACLs that match any of the filters, and returns them. */
     public List<Acl> removeRules(List<AclFilter> filters) {
         return caller.ask(new AlterAcls(List.of(), filters)).removed();
     }
 
-    /** The rules that a filter selects, oldest first. */
+    /** The ACLs that match a filter, oldest first. */
     public List<Acl> rules(AclFilter filter) {
         return caller.ask(new DescribeAcls(filter)).acls();
     }
 
-    /** Whether a user has a right, and why; see {@link CheckAccess}. */
+    /** Checks whether a user has a permission, and why; see {@link CheckAccess}. */
     public CheckAccess.Result check(String user, String host, Right right) {
         return check(user, List.of(), host, right);
     }
 
-    /** The same for a user whose OAuth token names some groups. */
+    /** Checks a permission for a user whose OAuth token names these groups. */
     public CheckAccess.Result check(String user, List<String> groups, String host, Right right) {
         return caller.ask(new CheckAccess(user, host, right, groups));
     }
 
-    /** Sets some quotas of an entity, and takes others away. */
+    /** Sets some of an entity's quotas and removes others. */
     public void alterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<QuotaType> remove) {
         caller.ask(new AlterQuotas(entity, set, remove, false));
     }
@@ -119,17 +122,17 @@ public final class Access {
         return caller.ask(new DescribeQuotas()).quotas();
     }
 
-    /** Changes the limits of a prefix of topics, durably. See {@link AlterPrefixLimits} for the rights and the errors. */
+    /** Durably changes the limits of a topic prefix. See {@link AlterPrefixLimits} for the required permission and the errors. */
     public void alterPrefixLimits(AlterPrefixLimits change) {
         caller.ask(change);
     }
 
-    /** The prefixes of topics that have limits, each with its use. See {@link DescribePrefixLimits} for what a user sees. */
+    /** The topic prefixes that have limits, with their usage. See {@link DescribePrefixLimits} for which ones a user sees. */
     public List<DescribePrefixLimits.Prefix> prefixLimits() {
         return caller.ask(new DescribePrefixLimits()).prefixes();
     }
 
-    /** After an attempt whose answer was lost, {@code done} shows that it was carried out. */
+    /** If an attempt's response was lost, the error code {@code done} on the retry means that it succeeded. */
     private void alter(AlterUser request, ErrorCode done) {
         caller.ask(request, failure -> failure.code() == done ? Optional.of(new AlterUser.Result()) : Optional.empty());
     }

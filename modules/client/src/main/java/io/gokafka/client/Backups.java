@@ -18,9 +18,11 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Administration of backups and restores. Every method blocks; it fails with {@link io.gokafka.api.request.RequestException} or {@link
- * OperationTimeoutException}. The brokers make backups and restores in the background, and {@link #describe} tells how far they are. A
+ * Manages backups and restores. Every method blocks, and fails with {@link io.gokafka.api.request.RequestException} or {@link
+ * OperationTimeoutException}. Backups and restores run in the background on the brokers, and {@link #describe} reports their progress. A
  * {@code store} is a URL, or empty for the brokers' {@code object-store}.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * boolean isLatestWhole(GokafkaClient client) {
@@ -28,8 +30,6 @@ import java.util.function.Consumer;
  *     return result.problems().isEmpty();
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Backups {
     private final Caller caller;
@@ -39,10 +39,10 @@ public final class Backups {
     }
 
     /**
-     * Asks for a backup, and returns its ticket. The backup has ended when {@link DescribeBackups.Result#answeredTicket} has reached the
-     * ticket, and is good if {@link DescribeBackups.Result#goodTicket} has too.
+     * Requests a backup and returns its ticket. The backup has finished once {@link DescribeBackups.Result#answeredTicket} reaches the
+     * ticket, and it succeeded if {@link DescribeBackups.Result#goodTicket} does too.
      *
-     * @param full whether all records are uploaded again
+     * @param full whether to upload all records again
      */
     public long create(boolean full) {
         return caller.ask(new CreateBackup(full)).ticket();
@@ -59,11 +59,11 @@ public final class Backups {
     }
 
     /**
-     * Reads every object of a backup, and checks the object.
+     * Reads and verifies every object of a backup.
      *
-     * @param backup an id, or {@code latest}
-     * @param progress is called with the result of each request to the broker
-     * @return the last result, with the problems of all results
+     * @param backup an ID, or {@code latest}
+     * @param progress called with the result of each request to the broker
+     * @return the last result, with the problems from all of them
      */
     public VerifyBackup.Result verify(String backup, String store, Consumer<VerifyBackup.Result> progress) {
         List<String> problems = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class Backups {
         }
     }
 
-    /** The topics and groups of a backup, as far as the client may describe them. {@code backup} is an id, or {@code latest}. */
+    /** The topics and groups in a backup that the client may describe. {@code backup} is an ID, or {@code latest}. */
     public DescribeBackupContent.Result content(String backup, String store) {
         DescribeBackupContent.Result first =
                 caller.askWithLongTimeout(new DescribeBackupContent(backup, store, 0), _ -> Optional.empty());
@@ -94,12 +94,12 @@ public final class Backups {
                 first.backup(), first.topics(), groups, first.excludedTopics(), first.lacks(), 0);
     }
 
-    /** Tells what a restore would do, or fails as the restore would. Restores nothing. */
+    /** A dry run of a restore, which reports what it would do or fails as it would. */
     public CheckRestore.Result checkRestore(RestoreBackup request) {
         return caller.askWithLongTimeout(new CheckRestore(request), _ -> Optional.empty());
     }
 
-    /** Begins a restore, and returns the backup that is restored. */
+    /** Starts a restore, and returns the backup being restored. */
     public Backup restore(RestoreBackup request) {
         if (request.hasExtendedOptions()) {
             var _ = checkRestore(request); // fails while any broker would ignore the options
@@ -107,12 +107,14 @@ public final class Backups {
         return caller.askWithLongTimeout(request, _ -> Optional.empty()).backup();
     }
 
-    /** Ends the running restore with an id, and deletes its topics. */
+    /** Cancels the running restore with this ID, and deletes its topics. */
     public void cancelRestore(UUID id) {
         var _ = caller.ask(new CancelRestore(id));
     }
 
-    /** Lets retention work again in some restored topics, or in all for an empty list. Returns the topics in which retention was paused. */
+    /**
+     * Resumes retention in these restored topics, or in all of them if the list is empty. Returns the topics in which it had been paused.
+     */
     public List<String> resumeRetention(List<String> topics) {
         return caller.ask(new ResumeRetention(topics)).topics();
     }

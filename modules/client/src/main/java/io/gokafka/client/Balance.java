@@ -9,9 +9,10 @@ import io.gokafka.client.cluster.Caller;
 import java.util.List;
 
 /**
- * Administration of balance, repair and draining. Every method blocks, at most for the operation timeout; it fails with {@link
- * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code is {@code UNSUPPORTED} until all brokers are upgraded.
- * The cluster's metadata has stored a change when its method returns.
+ * Manages automatic balancing, repair and draining. Every method blocks for at most the operation timeout, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. A change is committed when its method returns.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void start(GokafkaClient client) {
@@ -20,8 +21,6 @@ import java.util.List;
  *     client.balance().start();
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Balance {
     private final Caller caller;
@@ -30,42 +29,42 @@ public final class Balance {
         this.caller = caller;
     }
 
-    /** What balance and repair are doing. */
+    /** Describes what balancing and repair are doing. */
     public DescribeBalance.Result describe() {
         return caller.ask(new DescribeBalance(false));
     }
 
-    /** A plan for the cluster as it is now. Nothing is moved. */
+    /** Computes a plan for the cluster's current state, without moving anything. */
     public DescribeBalance.Result dryRun() {
         return caller.ask(new DescribeBalance(true));
     }
 
-    /** Starts balance and repair, after an upgrade or a pause. */
+    /** Starts balancing and repair after an upgrade or a pause. */
     public void start() {
         caller.ask(new AlterBalance(false));
     }
 
-    /** Pauses balance and repair. Moves in progress go on. */
+    /** Pauses balancing and repair. Moves in progress continue. */
     public void pause() {
         caller.ask(new AlterBalance(true));
     }
 
-    /** Keeps balance away from some partitions of a topic; from all its partitions when the list is empty. */
+    /** Excludes a topic's partitions from balancing. An empty list means all of them. */
     public void pin(String topic, List<Integer> partitions) {
         caller.ask(new PinPartitions(topic, partitions, false));
     }
 
-    /** Hands some partitions of a topic back to balance; all its partitions when the list is empty. */
+    /** Includes a topic's partitions in balancing again. An empty list means all of them. */
     public void unpin(String topic, List<Integer> partitions) {
         caller.ask(new PinPartitions(topic, partitions, true));
     }
 
-    /** Drains a broker; see {@link DrainBroker}. Leadership moves in the seconds after this method has returned. */
+    /** Drains a broker; see {@link DrainBroker}. Leadership moves within seconds after this method returns. */
     public void drain(BrokerId id) {
         caller.ask(new DrainBroker(id, false));
     }
 
-    /** Ends the drain of a broker. */
+    /** Stops draining a broker. */
     public void cancelDrain(BrokerId id) {
         caller.ask(new DrainBroker(id, true));
     }

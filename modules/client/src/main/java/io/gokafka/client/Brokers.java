@@ -26,10 +26,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Administration of brokers. Every method blocks, at most for the operation timeout; it fails with
- * {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages brokers. Every method blocks for at most the operation timeout, and fails with {@link io.gokafka.api.request.RequestException} or
+ * {@link OperationTimeoutException}.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void print(GokafkaClient client) {
@@ -48,59 +48,59 @@ public final class Brokers {
         this.caller = caller;
     }
 
-    /** The cluster as the broker that answers knows it, with all its topics. */
+    /** The responding broker's view of the cluster, with all topics. */
     public Metadata.Result cluster() {
         return caller.metadata(new Metadata(List.of(), true, false));
     }
 
     /**
-     * The cluster without its topics, as each broker that has answered this client knows it, by that broker's address. A broker that knows no
-     * leader of the metadata may have given old topics, settings and rights. A broker that does not answer now is left out.
+     * The view of the cluster, without topics, of each broker that has responded to this client before, keyed by its address. A broker that
+     * knows no metadata leader may have returned stale topics, settings and permissions. Brokers that do not respond now are omitted.
      *
-     * @param atMost how long to wait for answers, above 0
+     * @param atMost how long to wait for responses, greater than 0
      */
     public Map<HostPort, Metadata.Result> views(Duration atMost) {
         return caller.whoeverHasAnswered(new Metadata(List.of(), false, false), atMost);
     }
 
-    /** The members of the cluster, dead ones too, in the order of their numbers. */
+    /** The cluster's members, including dead ones, ordered by number. */
     public List<BrokerInfo> list() {
         return caller.metadata(new Metadata(List.of(), false, false)).brokers();
     }
 
     /**
-     * Has a broker describe itself.
+     * Asks a broker to describe itself, without retrying.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_BROKER} when it is no member, {@code UNAVAILABLE}
-     *     when it cannot be reached; one attempt is made
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_BROKER} if it is not a member, or {@code UNAVAILABLE} if it
+     *     is unreachable
      */
     public DescribeBroker.Result describe(BrokerId id) {
         return caller.broker(id, new DescribeBroker());
     }
 
     /**
-     * Has the members describe themselves, side by side, that are alive: those are left out that do not answer in time.
+     * Asks all live brokers in parallel to describe themselves, omitting those that do not respond in time.
      *
-     * @param atMost how long to wait for answers, above 0
+     * @param atMost how long to wait for responses, greater than 0
      */
     public List<DescribeBroker.Result> describeAll(Duration atMost) {
         return caller.whoeverAnswers(new DescribeBroker(), atMost);
     }
 
     /**
-     * What the logs of a broker take on its disk, as the broker itself says.
+     * Asks a broker for the disk usage of its logs.
      *
-     * @throws io.gokafka.api.request.RequestException as {@link #describe}
+     * @throws io.gokafka.api.request.RequestException as for {@link #describe}
      */
     public DescribeLogs.Result logs(BrokerId id) {
         return caller.broker(id, new DescribeLogs(Optional.empty()));
     }
 
     /**
-     * Takes a broker, dead or alive, out of the cluster for good. When this fails, the broker may go on leaving until it is done
-     * again, or {@linkplain #cancelRemoval given up}.
+     * Permanently removes a live or dead broker from the cluster. If this fails, the broker may remain in the leaving state until the
+     * removal is repeated or {@linkplain #cancelRemoval canceled}.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_BROKER} when it is no member
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_BROKER} if it is not a member
      */
     public void remove(BrokerId id) {
         caller.ask(
@@ -111,10 +111,10 @@ public final class Brokers {
     }
 
     /**
-     * Gives the removal of a broker up that is not complete: it stays, and partitions that are on their way from it go back.
+     * Cancels a broker's unfinished removal, which reverts the moves that are still taking partitions off it.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REQUEST} when it is not being removed,
-     *     {@code UNKNOWN_BROKER} when it is no member, or none any more
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REQUEST} if it is not being removed, or {@code
+     *     UNKNOWN_BROKER} if it is not a member or has already been removed
      */
     public void cancelRemoval(BrokerId id) {
         caller.ask(
@@ -125,56 +125,56 @@ public final class Brokers {
     }
 
     /**
-     * Raises the cluster's feature level for good; see {@link RaiseFeatureLevel} for the errors.
+     * Irreversibly raises the cluster's feature level; see {@link RaiseFeatureLevel} for the errors.
      *
-     * @param level empty for the highest level that any broker knows
-     * @param validateOnly only say whether it could be done
+     * @param level empty for the highest level that any broker supports
+     * @param validateOnly whether to validate the request without applying it
      */
     public RaiseFeatureLevel.Result raiseFeatureLevel(OptionalInt level, boolean validateOnly) {
         return caller.ask(new RaiseFeatureLevel(level, validateOnly));
     }
 
     /**
-     * The settings that can change while brokers run, each with its source.
+     * The settings that can be changed at runtime, each with its source.
      *
-     * @param broker a running broker; empty for the values of a broker without values of its own
+     * @param broker a running broker; empty for the values that apply to brokers without overrides
      */
     public List<DescribeConfig.Entry> settings(Optional<BrokerId> broker) {
         return caller.ask(new DescribeBrokerConfig(broker)).entries();
     }
 
     /**
-     * Changes those settings; see {@link AlterBrokerConfig} for the errors.
+     * Changes runtime settings; see {@link AlterBrokerConfig} for the errors.
      *
      * @param broker empty for the whole cluster
-     * @param validateOnly only say whether it could be done
+     * @param validateOnly whether to validate the request without applying it
      */
     public void alterSettings(Optional<BrokerId> broker, List<AlterTopicConfig.Change> changes, boolean validateOnly) {
         caller.ask(new AlterBrokerConfig(broker, changes, false, validateOnly));
     }
 
-    /** How fast brokers may copy partitions to new replicas. */
+    /** The rates at which brokers may copy partitions to new replicas. */
     public DescribeThrottles.Result throttles() {
         return caller.ask(new DescribeThrottles());
     }
 
     /**
-     * Changes how fast brokers copy partitions to new replicas; see {@link AlterThrottle}.
+     * Changes the rates at which brokers copy partitions to new replicas; see {@link AlterThrottle}.
      *
-     * @param broker empty for the cluster's rates, which apply to the brokers without their own
-     * @param send in bytes a second, or {@link AlterThrottle#REMOVE}; empty leaves the rate as it is
-     * @param receive the same for what a broker receives
+     * @param broker empty for the cluster-wide rates, which apply to brokers without their own
+     * @param send the send rate in bytes per second, or {@link AlterThrottle#REMOVE}; empty leaves it unchanged
+     * @param receive the receive rate, in the same form
      */
     public void throttle(Optional<BrokerId> broker, OptionalLong send, OptionalLong receive) {
         caller.ask(new AlterThrottle(broker, send, receive, false));
     }
 
-    /** The whole cluster at a glance: brokers, rates, moves with their progress, and what needs attention. */
+    /** A summary of the whole cluster: brokers, rates, the progress of moves, and what needs attention. */
     public DescribeStatus.Result status() {
         return caller.ask(new DescribeStatus());
     }
 
-    /** Changes what a broker logs until its next start, and returns all its levels; see {@link AlterLogLevels}. */
+    /** Changes a broker's log levels until it restarts, and returns all of them; see {@link AlterLogLevels}. */
     public Map<String, String> logLevels(BrokerId id, Map<String, String> changes) {
         return caller.broker(id, new AlterLogLevels(changes, false)).levels();
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a client reaches its cluster. Immutable.
+ * How a client connects to its cluster. Immutable.
  *
  * {@snippet :
  * ClientConfig config = ClientConfig.of("127.0.0.1:9092,127.0.0.1:9093")
@@ -18,13 +18,13 @@ import java.util.Optional;
  *         .withOperationTimeout(Duration.ofSeconds(10));
  * }
  *
- * @param bootstrapServers brokers to ask first, in turn; any of the cluster will do; not empty
- * @param clientId what the client calls itself, for people; may be empty
- * @param requestTimeout how long one attempt waits for its answer, more than 0
- * @param operationTimeout how long an operation goes on with all its retries, more than 0
- * @param minBackoff the pause after the first failed attempt, more than 0; it doubles with each further one
- * @param maxBackoff the longest pause, {@code minBackoff} or more; a new leader is found at most so much too late
- * @param security TLS and the login; empty for a cluster without security
+ * @param bootstrapServers the brokers to contact first, in turn; at least one, and any of the cluster's will do
+ * @param clientId a name that identifies the client to operators; may be empty
+ * @param requestTimeout how long one attempt waits for its response, greater than 0
+ * @param operationTimeout how long an operation may take including retries, greater than 0
+ * @param minBackoff the pause after the first failed attempt, greater than 0; it doubles with each further failure
+ * @param maxBackoff the longest pause, at least {@code minBackoff}; it bounds the delay in finding a new leader
+ * @param security TLS and credentials; empty for a cluster without security
  */
 public record ClientConfig(
         List<HostPort> bootstrapServers,
@@ -57,10 +57,10 @@ public record ClientConfig(
     }
 
     /**
-     * The defaults: 10 s an attempt, 30 s an operation, pauses of 20 to 250 ms.
+     * The defaults: a request timeout of 10 s, an operation timeout of 30 s, and a backoff of 20 to 250 ms.
      *
-     * @param bootstrap addresses as {@code host:port}, separated by commas
-     * @throws IllegalArgumentException that says which address is wrong
+     * @param bootstrap comma-separated {@code host:port} addresses
+     * @throws IllegalArgumentException with a message that names the invalid address
      */
     public static ClientConfig of(String bootstrap) {
         List<HostPort> servers = Arrays.stream(bootstrap.split(",", -1))
@@ -77,9 +77,10 @@ public record ClientConfig(
     }
 
     /**
-     * The {@code bootstrap.servers} of a Kafka client's properties; empty if the file names none. This client needs the brokers' gRPC ports.
+     * The {@code bootstrap.servers} in a Kafka client's properties file; empty if it has none. Note that this client needs the brokers'
+     * gRPC ports.
      *
-     * @throws ConfigException when the file cannot be read, or has an invalid address
+     * @throws ConfigException if the file cannot be read, or has an invalid address
      */
     public static List<HostPort> bootstrapServersOf(Path properties) {
         return KafkaProperties.read(properties).bootstrapServers();
@@ -88,40 +89,40 @@ public record ClientConfig(
     /**
      * The URL that {@link #withSecurityOf} would request a token from; empty if the file does not log in with OAuth. Contacts no server.
      *
-     * @throws ConfigException when the file cannot be read
+     * @throws ConfigException if the file cannot be read
      */
     public static Optional<String> tokenEndpointOf(Path properties) {
         return KafkaProperties.read(properties).tokenEndpoint();
     }
 
-    /** With other brokers to ask first; at least one. */
+    /** A copy with different bootstrap servers, of which there must be at least one. */
     public ClientConfig withBootstrapServers(List<HostPort> servers) {
         return new ClientConfig(servers, clientId, requestTimeout, operationTimeout, minBackoff, maxBackoff, security);
     }
 
-    /** With another name of the client. */
+    /** A copy with a different client ID. */
     public ClientConfig withClientId(String id) {
         return new ClientConfig(
                 bootstrapServers, id, requestTimeout, operationTimeout, minBackoff, maxBackoff, security);
     }
 
-    /** With another time for one attempt. */
+    /** A copy with a different timeout for each attempt. */
     public ClientConfig withRequestTimeout(Duration timeout) {
         return new ClientConfig(
                 bootstrapServers, clientId, timeout, operationTimeout, minBackoff, maxBackoff, security);
     }
 
-    /** With another time for an operation. */
+    /** A copy with a different timeout for a whole operation. */
     public ClientConfig withOperationTimeout(Duration timeout) {
         return new ClientConfig(bootstrapServers, clientId, requestTimeout, timeout, minBackoff, maxBackoff, security);
     }
 
-    /** With other pauses between attempts. */
+    /** A copy with different pauses between attempts. */
     public ClientConfig withBackoff(Duration min, Duration max) {
         return new ClientConfig(bootstrapServers, clientId, requestTimeout, operationTimeout, min, max, security);
     }
 
-    /** With TLS and a login. */
+    /** A copy that uses TLS and credentials. */
     public ClientConfig withSecurity(ClientSecurity secured) {
         return new ClientConfig(
                 bootstrapServers,
@@ -134,11 +135,11 @@ public record ClientConfig(
     }
 
     /**
-     * With the TLS and the login of a Kafka client's properties, such as the {@code client.properties} or {@code kcat.conf} of
-     * {@code gokafka secure init}. The file's other settings are not used.
+     * A copy with the TLS settings and credentials from a Kafka client's properties file, such as the {@code client.properties} or {@code
+     * kcat.conf} that {@code gokafka secure init} writes. The file's other settings are ignored.
      *
-     * @throws ConfigException when the file, or one that it names, cannot be used. The cause is an {@link OperationTimeoutException} when an
-     *     OAuth provider has stayed unavailable for {@code sasl.login.retry.backoff.max.ms}
+     * @throws ConfigException if the file, or one that it names, cannot be used. The cause is an {@link OperationTimeoutException} if an
+     *     OAuth provider stays unavailable for {@code sasl.login.retry.backoff.max.ms}
      */
     public ClientConfig withSecurityOf(Path properties) {
         return KafkaProperties.read(properties)

@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads records, either of partitions that it is given or as a member of a group that shares out the partitions of topics.
+ * Reads records, either from manually assigned partitions or as a member of a group that divides up the partitions of its topics.
  *
- * <p><b>Delivery.</b> Records of a partition come in the order of their offsets. Within a group every record is delivered at
- * least once: after a crash, those that were returned but not committed come again.
+ * <p><b>Delivery.</b> Each partition's records arrive in offset order. Within a group, delivery is at least once: after a crash, records
+ * that were returned but not committed are delivered again.
  *
- * <p><b>Threading.</b> For one thread, which should poll often: a group's rebalances happen within {@link #poll}. Only
- * {@link #wakeup} may be called by others. Reading ahead and heartbeats run on threads of their own.
+ * <p><b>Threading.</b> Not thread-safe, except for {@link #wakeup}. Poll often, because a group's rebalances happen inside {@link #poll}.
+ * Prefetching and heartbeats run on background threads.
  *
- * <p><b>Failures.</b> Brokers that fail, and leaders that move, are retried silently. When that has not helped for the operation
- * timeout, {@code poll} throws {@link OperationTimeoutException}; it may be called again. What retrying cannot help is thrown as
- * {@link io.gokafka.api.request.RequestException}. A blocking call whose thread is interrupted throws
- * {@link java.util.concurrent.CancellationException} and leaves the thread's interrupt flag set.
+ * <p><b>Failures.</b> Broker failures and leader changes are retried silently. If retries keep failing for the operation timeout, {@code
+ * poll} throws {@link OperationTimeoutException}, and may be called again. Non-retriable errors are thrown as {@link
+ * io.gokafka.api.request.RequestException}. A blocking call whose thread is interrupted throws {@link
+ * java.util.concurrent.CancellationException} and leaves the interrupt flag set.
  *
  * {@snippet :
  * void process(GokafkaClient client) {
@@ -47,83 +47,83 @@ import java.util.stream.Collectors;
  */
 public interface Consumer extends AutoCloseable {
     /**
-     * Joins the group, which shares out the partitions of these topics among its members. Replaces an earlier subscription.
+     * Joins the group, which divides the partitions of these topics among its members. Replaces any earlier subscription.
      *
-     * @throws IllegalStateException when the consumer has no group, or partitions were assigned
+     * @throws IllegalStateException if the consumer has no group, or has manually assigned partitions
      */
     void subscribe(Collection<String> topics);
 
-    /** As {@link #subscribe(Collection)}, with a listener. */
+    /** Like {@link #subscribe(Collection)}, with a listener. */
     void subscribe(Collection<String> topics, RebalanceListener listener);
 
     /**
-     * Reads these partitions, without membership in a group; its offsets are used if there is one. Replaces an earlier
-     * assignment; partitions that stay keep their position.
+     * Reads these partitions without joining a group, although the group's offsets are used if one is configured. Replaces any earlier
+     * assignment, keeping the position of partitions that remain.
      *
-     * @throws IllegalStateException when topics were subscribed
+     * @throws IllegalStateException if the consumer has subscribed to topics
      */
     void assign(Collection<TopicPartition> partitions);
 
-    /** The partitions that are read now. */
+    /** The partitions that are currently assigned. */
     Set<TopicPartition> assignment();
 
     /**
-     * Returns records as soon as there are any, or none when the time is up. A rebalance may make it take longer.
+     * Returns records as soon as any are available, or an empty list after the timeout. A rebalance may make it take longer.
      *
      * @param timeout how long to wait, 0 or more
-     * @throws io.gokafka.api.request.RequestException of code {@code OFFSET_OUT_OF_RANGE} when an assigned partition does not
-     *     have the offset that was sought, and of other codes when retrying does not help
+     * @throws io.gokafka.api.request.RequestException with code {@code OFFSET_OUT_OF_RANGE} if an assigned partition does not have the
+     *     offset passed to {@link #seek}, or with another code for other non-retriable errors
      */
     List<ConsumerRecord> poll(Duration timeout);
 
-    /** Ends a poll that waits, or the next one, early; for any thread. */
+    /** Makes the current or next poll return early. May be called from any thread. */
     void wakeup();
 
     /**
-     * Commits what the polls so far have returned, for all partitions of topics that exist; durable when it returns.
+     * Commits the offsets of everything polled so far, skipping deleted topics. The commit is durable when this returns.
      *
-     * @throws IllegalStateException when the consumer has no group
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_MEMBER}, {@code FENCED_MEMBER_EPOCH} or {@code
-     *     STALE_MEMBER_EPOCH} when the partitions were taken away meanwhile; poll on
+     * @throws IllegalStateException if the consumer has no group
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_MEMBER}, {@code FENCED_MEMBER_EPOCH} or {@code
+     *     STALE_MEMBER_EPOCH} if the partitions were reassigned in the meantime, in which case keep polling
      */
     void commit();
 
     /**
-     * Commits these offsets, each that of the next record to read; else as {@link #commit()}.
+     * Like {@link #commit()}, but commits the given offsets, each of which is the next one to read.
      *
-     * @throws io.gokafka.api.request.RequestException also of code {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION} when there is no
-     *     such partition; the offsets of the others are committed
+     * @throws io.gokafka.api.request.RequestException also with code {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION} if a partition does
+     *     not exist, in which case the other offsets are still committed
      */
     void commit(Map<TopicPartition, Long> offsets);
 
     /**
-     * Goes on at an offset, 0 or more; it is looked at by the next poll.
+     * Seeks to an offset, 0 or more, which the next poll validates.
      *
-     * @throws IllegalStateException when the partition is not assigned
+     * @throws IllegalStateException if the partition is not assigned
      */
     void seek(TopicPartition partition, long offset);
 
-    /** Goes on at the first record that there is. */
+    /** Seeks to the first available record. */
     void seekToBeginning(Collection<TopicPartition> partitions);
 
-    /** Goes on after the last record. */
+    /** Seeks to just after the last record. */
     void seekToEnd(Collection<TopicPartition> partitions);
 
     /**
-     * The offset after the last record that poll has returned, or after those that it skips; waits until it is known.
+     * The offset after the last record that a poll has returned or skipped. Blocks until it is known.
      *
-     * @throws OperationTimeoutException when it could not be found out
+     * @throws OperationTimeoutException if it could not be determined
      */
     long position(TopicPartition partition);
 
-    /** The {@link #position} of each assigned partition whose position is known. gokafka's consumer does not wait here. */
+    /** The {@link #position} of each assigned partition whose position is known. Does not block. */
     default Map<TopicPartition, Long> knownPositions() {
         return assignment().stream().collect(Collectors.toMap(partition -> partition, this::position));
     }
 
     /**
-     * Commits if it does so by itself, leaves the group, and ends; takes a few seconds at most. Failures are not reported: the
-     * group finds out by itself. Further calls do nothing.
+     * Commits if auto-commit is enabled, and leaves the group, within a few seconds at most. Failures are not reported, since the group
+     * notices a missing member on its own. Further calls do nothing.
      */
     @Override
     void close();

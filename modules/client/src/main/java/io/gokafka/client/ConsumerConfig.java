@@ -11,18 +11,18 @@ import java.util.Optional;
  * ConsumerConfig config = ConsumerConfig.defaults().withGroup("billing").withStartFrom(StartFrom.EARLIEST);
  * }
  *
- * @param group the group whose offsets are read and committed; needed to subscribe; empty: nothing is committed
- * @param startFrom where to begin when there is no committed offset
- * @param autoCommit whether {@code poll} and {@code close} commit what earlier polls returned; without a group nothing is
- * @param autoCommitInterval how often, more than 0
- * @param maxPollRecords the most records that one poll returns, 1 or more
- * @param fetchMaxBytes the most bytes that are read ahead of the application, 1 KiB or more; one batch may exceed it
- * @param partitionMaxBytes the most bytes of one partition in one answer, 1 KiB or more; one batch may exceed it
- * @param fetchMaxWait how long a broker waits for records when there are none, 0 or more
- * @param rebalanceTimeout how long the group waits for this member to give up partitions, more than 0; poll more often
- * @param readFrom which of a partition's brokers records are read from
- * @param isolation which records of transactions are read: all, or only those of committed transactions. In the second case, records behind
- *     the beginning of an open transaction are read once it has ended
+ * @param group the group whose offsets are read and committed, which is required for subscribing; if empty, nothing is committed
+ * @param startFrom where to start if there is no committed offset
+ * @param autoCommit whether {@code poll} and {@code close} commit what earlier polls returned; has no effect without a group
+ * @param autoCommitInterval how often to auto-commit, greater than 0
+ * @param maxPollRecords the maximum number of records that one poll returns, 1 or more
+ * @param fetchMaxBytes the maximum bytes to prefetch, 1 KiB or more; one batch may exceed it
+ * @param partitionMaxBytes the maximum bytes per partition in one response, 1 KiB or more; one batch may exceed it
+ * @param fetchMaxWait how long a broker waits for records if there are none, 0 or more
+ * @param rebalanceTimeout how long the group waits for this member to revoke partitions, greater than 0; poll more often than this
+ * @param readFrom which of a partition's replicas to read from
+ * @param isolation whether to read all transactional records or only committed ones. In the latter case, records after the start of an open
+ *     transaction are returned once it has ended
  */
 public record ConsumerConfig(
         Optional<String> group,
@@ -72,8 +72,8 @@ public record ConsumerConfig(
     }
 
     /**
-     * No group, {@link StartFrom#LATEST}, commits by itself every 5 s, 500 records a poll, 16 MiB read ahead, 1 MiB a
-     * partition, 500 ms of waiting, 60 s to give up partitions, from leaders, records of all transactions.
+     * The defaults: no group, {@link StartFrom#LATEST}, auto-commit every 5 s, 500 records per poll, 16 MiB of prefetching with 1 MiB per
+     * partition, a fetch wait of 500 ms, a rebalance timeout of 60 s, reading from leaders, and {@link Isolation#READ_UNCOMMITTED}.
      */
     public static ConsumerConfig defaults() {
         return new ConsumerConfig(
@@ -89,32 +89,32 @@ public record ConsumerConfig(
                 ReadFrom.LEADER);
     }
 
-    /** With a group. */
+    /** A copy that uses a consumer group. */
     public ConsumerConfig withGroup(String name) {
         return with(Optional.of(name), startFrom, autoCommit, autoCommitInterval, maxPollRecords);
     }
 
-    /** With another place to begin. */
+    /** A copy with a different starting position. */
     public ConsumerConfig withStartFrom(StartFrom place) {
         return with(group, place, autoCommit, autoCommitInterval, maxPollRecords);
     }
 
-    /** With or without commits by itself. */
+    /** A copy with auto-commit enabled or disabled. */
     public ConsumerConfig withAutoCommit(boolean enabled) {
         return with(group, startFrom, enabled, autoCommitInterval, maxPollRecords);
     }
 
-    /** With another time between commits by itself. */
+    /** A copy with a different auto-commit interval. */
     public ConsumerConfig withAutoCommitInterval(Duration interval) {
         return with(group, startFrom, autoCommit, interval, maxPollRecords);
     }
 
-    /** With another number of records a poll. */
+    /** A copy with a different maximum number of records per poll. */
     public ConsumerConfig withMaxPollRecords(int records) {
         return with(group, startFrom, autoCommit, autoCommitInterval, records);
     }
 
-    /** With other limits of what is read ahead, in bytes. */
+    /** A copy with different prefetch limits, in bytes. */
     public ConsumerConfig withFetchBytes(int total, int perPartition) {
         return new ConsumerConfig(
                 group,
@@ -130,7 +130,7 @@ public record ConsumerConfig(
                 isolation);
     }
 
-    /** With another time that brokers wait for records. */
+    /** A copy with a different time for brokers to wait for records. */
     public ConsumerConfig withFetchMaxWait(Duration wait) {
         return new ConsumerConfig(
                 group,
@@ -146,7 +146,7 @@ public record ConsumerConfig(
                 isolation);
     }
 
-    /** With another time to give up partitions. */
+    /** A copy with a different rebalance timeout. */
     public ConsumerConfig withRebalanceTimeout(Duration timeout) {
         return new ConsumerConfig(
                 group,
@@ -162,7 +162,7 @@ public record ConsumerConfig(
                 isolation);
     }
 
-    /** With other brokers to read from. */
+    /** A copy with a different choice of replicas to read from. */
     public ConsumerConfig withReadFrom(ReadFrom brokers) {
         return new ConsumerConfig(
                 group,
@@ -178,7 +178,7 @@ public record ConsumerConfig(
                 isolation);
     }
 
-    /** With another isolation. */
+    /** A copy with a different isolation level. */
     public ConsumerConfig withIsolation(Isolation records) {
         return new ConsumerConfig(
                 group,

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that was read. The arrays are shared, not copied: do not change them.
+ * A consumed record. The arrays are shared, not copied, so do not modify them.
  *
  * {@snippet :
  * String text(ConsumerRecord record) {
@@ -25,12 +25,12 @@ public record ConsumerRecord(String topic, int partition, Record record) {
         return new TopicPartition(topic, partition);
     }
 
-    /** The place in the partition, from 0. */
+    /** The record's offset in the partition, starting at 0. */
     public long offset() {
         return record.offset();
     }
 
-    /** Milliseconds since 1970-01-01 UTC. */
+    /** The timestamp, in milliseconds since the epoch. */
     public long timestamp() {
         return record.timestamp();
     }
@@ -55,7 +55,7 @@ public record ConsumerRecord(String topic, int partition, Record record) {
         return record.valueText();
     }
 
-    /** The headers, in their order. */
+    /** The headers, in order. */
     public List<Header> headers() {
         return record.headers();
     }

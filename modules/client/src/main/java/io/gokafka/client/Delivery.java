@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A record that a {@link QueueConsumer} holds. No other member of the group gets the record until its lock ends. End each delivery with one of
- * {@link #accept}, {@link #release} and {@link #reject}; a delivery whose lock ends first counts as released.
+ * A record that a {@link QueueConsumer} has acquired. No other member of the group gets it until its lock expires. Finish each delivery
+ * with {@link #accept}, {@link #release} or {@link #reject}; if the lock expires first, the record counts as released.
  *
- * <p><b>Acknowledgements</b> do not block. They are sent at once, in batches. Their futures never fail: the {@link Receipt} says what
- * happened. A future need not be waited for, because {@link QueueConsumer#close} sends what is left.
+ * <p><b>Acknowledgements</b> do not block, and are sent immediately in batches. Their futures never fail, because the {@link Receipt}
+ * reports the outcome. There is no need to wait for them, since {@link QueueConsumer#close} sends any that remain.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void handle(Delivery delivery) {
@@ -27,36 +27,40 @@ public interface Delivery {
     /** The record. */
     ConsumerRecord record();
 
-    /** How often the record has been delivered, 1 at first. The count may be too low after a change of the partition's leader. */
+    /** The number of times that the record has been delivered, starting at 1. It may be too low after a leader change. */
     int count();
 
-    /** About how long the lock still holds; zero when it has ended. A confirmed {@link #renew} extends it. */
+    /** Roughly how long the lock has left; zero once it has expired. A confirmed {@link #renew} extends it. */
     Duration lockLeft();
 
     /** Whether {@link #accept}, {@link #release} or {@link #reject} was called. */
     boolean isAcknowledged();
 
     /**
-     * The record was processed.
+     * Acknowledges that the record was processed.
      *
-     * @throws IllegalStateException when the delivery {@linkplain #isAcknowledged is acknowledged} already
+     * @throws IllegalStateException if the delivery is already {@linkplain #isAcknowledged acknowledged}
      */
     CompletableFuture<Receipt> accept();
 
     /**
-     * The record was not processed. It comes again after the group's {@code share.retry.backoff.ms}, or is dead if it has used up its deliveries.
+     * Releases an unprocessed record. It is redelivered after the group's {@code share.retry.backoff.ms}, or is dead if it has reached the
+     * delivery limit.
      *
-     * @throws IllegalStateException when the delivery {@linkplain #isAcknowledged is acknowledged} already
+     * @throws IllegalStateException if the delivery is already {@linkplain #isAcknowledged acknowledged}
      */
     CompletableFuture<Receipt> release();
 
     /**
-     * The record cannot be processed. It goes to the group's dead-letter topic; without such a topic the group skips it.
+     * Rejects a record that cannot be processed. It goes to the group's dead-letter topic, or is skipped if there is none.
      *
-     * @throws IllegalStateException when the delivery {@linkplain #isAcknowledged is acknowledged} already
+     * @throws IllegalStateException if the delivery is already {@linkplain #isAcknowledged acknowledged}
      */
     CompletableFuture<Receipt> reject();
 
-    /** The work needs more time: the lock begins anew. Refused once the delivery is acknowledged, so a timer may call this at any time. */
+    /**
+     * Restarts the lock's timeout, for work that needs more time. Once the delivery is acknowledged, this returns a refused receipt rather
+     * than throwing, so a timer may call it at any time.
+     */
     CompletableFuture<Receipt> renew();
 }

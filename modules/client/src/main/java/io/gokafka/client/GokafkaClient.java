@@ -20,17 +20,17 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A connection to a cluster, to be shared by all that an application does with it: producers, consumers, administration.
+ * A connection to a cluster, which an application shares among its producers, consumers and administrative calls.
  *
- * <p><b>Lifecycle.</b> Nothing is connected before the first use. Closing ends the producers and consumers that were made here.
+ * <p><b>Lifecycle.</b> It connects on first use. Closing it also closes the producers and consumers that it created.
  *
- * <p><b>Failures.</b> Any broker will do as entry; leaders are found, and found again, as needed. What fails in a way that may
- * pass is retried until the operation timeout, and then fails with {@link OperationTimeoutException}; other failures are
- * {@link io.gokafka.api.request.RequestException}; of code {@code UNSUPPORTED}, at once, when no bootstrap server speaks the client's
- * protocol, as that is the port for Kafka's clients. A call whose thread is interrupted fails with
- * {@link java.util.concurrent.CancellationException}, with the thread's interrupt flag set.
+ * <p><b>Failures.</b> Any broker can serve as the entry point, and leaders are discovered and rediscovered as needed. Transient failures
+ * are retried until the operation timeout, and then reported as {@link OperationTimeoutException}. Other failures are thrown as {@link
+ * io.gokafka.api.request.RequestException}. If no bootstrap server speaks the client's protocol, for example because the address is a Kafka
+ * port, calls fail immediately with code {@code UNSUPPORTED}. A call whose thread is interrupted throws {@link
+ * java.util.concurrent.CancellationException} and leaves the interrupt flag set.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void hello() {
@@ -60,9 +60,9 @@ public final class GokafkaClient implements AutoCloseable {
     }
 
     /**
-     * A client whose transport is found by {@link ServiceLoader}, as the only one that is installed.
+     * Creates a client that uses the only installed transport, as found by {@link ServiceLoader}.
      *
-     * @throws IllegalStateException when there is none, or more than one
+     * @throws IllegalStateException if there is none, or more than one
      */
     public static GokafkaClient connect(ClientConfig config) {
         List<ClientTransportProvider> found = ServiceLoader.load(ClientTransportProvider.class).stream()
@@ -81,7 +81,7 @@ public final class GokafkaClient implements AutoCloseable {
         return connect(config, found.getFirst());
     }
 
-    /** A client with a certain transport; the client closes the connections that it opens. */
+    /** Creates a client that uses the given transport. The client closes the connections that it opens. */
     public static GokafkaClient connect(ClientConfig config, ClientTransportProvider provider) {
         return new GokafkaClient(
                 config,
@@ -91,92 +91,92 @@ public final class GokafkaClient implements AutoCloseable {
                         .orElseGet(() -> provider.open(Settings.defaults())));
     }
 
-    /** A new producer; close it when it has done its work, or close the client. */
+    /** Creates a producer. Close it, or the client, when you are done. */
     public Producer producer(ProducerConfig producerConfig) {
         return opened(new BatchingProducer(producerConfig, config, cluster, caller, opened::remove));
     }
 
     /**
-     * A new producer that writes in transactions; close it when it has done its work, or close the client. When this returns, earlier producers of the
-     * same transactional id are refused, and a transaction that one of them left open is aborted.
+     * Creates a transactional producer. Close it, or the client, when you are done. When this returns, earlier producers with the same
+     * transactional ID are fenced, and any transaction that they left open is aborted.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNSUPPORTED} while a broker of the cluster is of a version without transactions;
-     *     {@code INVALID_TRANSACTION_TIMEOUT} when the timeout is longer than brokers allow
-     * @throws OperationTimeoutException when the coordinator could not be reached
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_TRANSACTION_TIMEOUT} if the timeout is longer than the
+     *     brokers allow
+     * @throws OperationTimeoutException if the coordinator could not be reached
      */
     public TransactionalProducer transactionalProducer(TransactionConfig transactionConfig) {
         return opened(new DefaultTransactionalProducer(transactionConfig, config, cluster, caller, opened::remove));
     }
 
-    /** A new consumer, which is for one thread; close it when it has done its work. */
+    /** Creates a consumer, which is not thread-safe. Close it when you are done. */
     public Consumer consumer(ConsumerConfig consumerConfig) {
         return opened(new DefaultConsumer(consumerConfig, config, cluster, caller, opened::remove));
     }
 
-    /** A new worker of a queue, which joins its share group at once; close it when it has done its work. */
+    /** Creates a queue worker, which joins its share group immediately. Close it when you are done. */
     public QueueConsumer queueConsumer(QueueConfig queueConfig) {
         return opened(new DefaultQueueConsumer(queueConfig, config, cluster, caller, opened::remove));
     }
 
     /**
-     * Sends a request that has no method here, such as a change with {@code validateOnly}. Blocks, retries and fails as the other operations do.
-     * After a lost answer, the request may be carried out twice.
+     * Sends a request that has no dedicated method, such as a change with {@code validateOnly}. Blocks, retries and fails like any other
+     * operation. If a response is lost, the request may be executed twice.
      */
     public <R extends Response> R ask(Request<R> request) {
         return caller.ask(request);
     }
 
-    /** Administration of topics. */
+    /** Manages topics. */
     public Topics topics() {
         return new Topics(caller);
     }
 
-    /** Administration of partitions. */
+    /** Manages partitions. */
     public Partitions partitions() {
         return new Partitions(caller);
     }
 
-    /** Administration of consumer groups. */
+    /** Manages consumer groups. */
     public Groups groups() {
         return new Groups(caller);
     }
 
-    /** Administration of share groups: their statistics, offsets and dead letters. */
+    /** Manages share groups' statistics, offsets and dead letters. */
     public Queues queues() {
         return new Queues(this, caller);
     }
 
-    /** The records that wait in schedule topics. */
+    /** Manages the pending records in schedule topics. */
     public Schedules schedules() {
         return new Schedules(caller);
     }
 
-    /** Administration of transactions. */
+    /** Manages transactions. */
     public Transactions transactions() {
         return new Transactions(caller);
     }
 
-    /** Administration of users, rules and quotas. */
+    /** Manages users, ACLs and quotas. */
     public Access access() {
         return new Access(caller);
     }
 
-    /** Administration of balance, repair and draining. */
+    /** Manages automatic balancing, repair and draining. */
     public Balance balance() {
         return new Balance(caller);
     }
 
-    /** Administration of links to other clusters. */
+    /** Manages links to other clusters. */
     public Links links() {
         return new Links(caller);
     }
 
-    /** Backups and restores. */
+    /** Manages backups and restores. */
     public Backups backups() {
         return new Backups(caller);
     }
 
-    /** Tiered storage. */
+    /** Manages tiered storage. */
     public Tiering tiering() {
         return new Tiering(caller);
     }
@@ -186,14 +186,14 @@ public final class GokafkaClient implements AutoCloseable {
         return new Schemas(caller);
     }
 
-    /** Administration of brokers. */
+    /** Manages brokers. */
     public Brokers brokers() {
         return new Brokers(caller);
     }
 
     /**
-     * Closes the producers, which send what they still have, and the consumers that were made here, and all connections. A
-     * consumer must not be in use by another thread then. Further calls do nothing.
+     * Closes this client's producers (which first send their buffered records), consumers and connections. No other thread may be using a
+     * consumer at the time. Further calls do nothing.
      */
     @Override
     public void close() {
@@ -213,7 +213,7 @@ public final class GokafkaClient implements AutoCloseable {
         return made;
     }
 
-    /** One that fails to end must not keep the others from ending. */
+    /** A failure to close one must not prevent closing the others. */
     @SuppressWarnings("EmptyCatch")
     private static void closeQuietly(AutoCloseable each) {
         try {

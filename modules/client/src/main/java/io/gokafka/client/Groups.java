@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Administration of consumer groups and share groups. Every method blocks, at most for the operation timeout; it fails with
- * {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages consumer groups and share groups. Every method blocks for at most the operation timeout, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void fromTheBeginning(GokafkaClient client) {
@@ -41,7 +41,7 @@ public final class Groups {
         this.caller = caller;
     }
 
-    /** All groups, by name: every reachable broker is asked for those that it coordinates. */
+    /** All groups, sorted by name. Every reachable broker is asked for those that it coordinates. */
     public List<ListGroups.Group> list() {
         return caller.everyBroker(new ListGroups()).stream()
                 .flatMap(result -> result.groups().stream())
@@ -55,7 +55,7 @@ public final class Groups {
     /**
      * Describes a group and its members.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} when there is none
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_GROUP} if it does not exist
      */
     public DescribeGroup.Result describe(String group) {
         return caller.ask(new DescribeGroup(group));
@@ -68,26 +68,26 @@ public final class Groups {
     }
 
     /**
-     * Changes settings of a group, which need not exist yet. All changes are made, or none.
+     * Changes the settings of a group, which need not exist yet. The changes are applied atomically.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_CONFIG} when a name or a value is not allowed
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_CONFIG} if a name or a value is invalid
      */
     public void alterSettings(String group, List<AlterTopicConfig.Change> changes) {
         caller.ask(new AlterGroupConfig(group, changes, false, false));
     }
 
-    /** The committed offsets of a group; none when there is no such group. */
+    /** A group's committed offsets; empty if the group does not exist. */
     public Map<TopicPartition, CommittedOffset> offsets(String group) {
         return caller.ask(new FetchOffsets(group, Optional.empty())).offsets();
     }
 
     /**
-     * Sets where a group without members goes on. Unless {@linkplain Redrive#progressGroup the progress of a redrive} moves back, the letters that
-     * the console has sent still count as sent.
+     * Resets the offsets of an empty group. For {@linkplain Redrive#progressGroup a redrive's progress group}, dead letters that the
+     * console has redriven still count as sent unless the reset rewinds.
      *
-     * @param offsets the next offset to read, 0 or more, by partition; those of other partitions stay
-     * @throws io.gokafka.api.request.RequestException of code {@code GROUP_NOT_EMPTY} when it has members; of {@code UNKNOWN_TOPIC} or
-     *     {@code UNKNOWN_PARTITION} when there is no such partition: the offsets of the others are set
+     * @param offsets the next offset to read in each partition, 0 or more; other partitions are unaffected
+     * @throws io.gokafka.api.request.RequestException with code {@code GROUP_NOT_EMPTY} if the group has members, or with {@code
+     *     UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION} if a partition does not exist, in which case the other offsets are still set
      */
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
@@ -100,21 +100,21 @@ public final class Groups {
     }
 
     /**
-     * Forgets where a group goes on reading some partitions; one that has no offset counts as done.
+     * Deletes a group's offsets for some partitions. A partition without an offset counts as a success.
      *
-     * @return why an offset is still there: {@code GROUP_SUBSCRIBED_TO_TOPIC} when members read the topic
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} when there is none
+     * @return why an offset was not deleted: {@code GROUP_SUBSCRIBED_TO_TOPIC} if members are consuming the topic
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_GROUP} if the group does not exist
      */
     public Map<TopicPartition, Failure> deleteOffsets(String group, Set<TopicPartition> partitions) {
         return caller.ask(new DeleteOffsets(group, partitions)).failures();
     }
 
     /**
-     * Takes a member out of a group, whatever it is doing; one that is alive may come back. After an attempt without an answer
-     * {@code UNKNOWN_MEMBER} may mean that the attempt has removed it.
+     * Forcibly removes a member from a group, although a live member may rejoin. After a lost response, {@code UNKNOWN_MEMBER} may mean
+     * that the first attempt removed it.
      *
-     * @param member by its id, or by the name of a static member
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_MEMBER} and others
+     * @param member identified by member ID, or by a static member's instance ID
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_MEMBER}, among others
      */
     public void removeMember(String group, LeaveGroup.Member member) {
         caller.ask(new LeaveGroup(group, List.of(member))).failures().stream()
@@ -126,15 +126,15 @@ public final class Groups {
     }
 
     /**
-     * Forgets a group without members, and its offsets.
+     * Deletes an empty group and its offsets.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_GROUP} or {@code GROUP_NOT_EMPTY}
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_GROUP} or {@code GROUP_NOT_EMPTY}
      */
     public void delete(String group) {
         caller.ask(new DeleteGroup(group));
     }
 
-    /** Fails as {@link #alterSettings} would, and changes nothing. */
+    /** Validates changes as {@link #alterSettings} would, without applying them. */
     public void checkSettings(String group, List<AlterTopicConfig.Change> changes) {
         var _ = caller.ask(new AlterGroupConfig(group, changes, false, true));
     }

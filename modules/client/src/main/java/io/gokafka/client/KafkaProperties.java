@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The addresses and the settings for security in the properties of a Kafka client, by the names of the Java client or of librdkafka.
- * Throws {@link ConfigException}, which quotes no secret.
+ * The addresses and security settings in a Kafka client's properties file, under the Java client's or librdkafka's names. Methods throw
+ * {@link ConfigException}, whose message never quotes a secret.
  */
 record KafkaProperties(Path file, Properties values) {
     private static final Pattern OF_LIBRDKAFKA = Pattern.compile(
@@ -46,7 +46,10 @@ record KafkaProperties(Path file, Properties values) {
         return new KafkaProperties(file, values);
     }
 
-    /** A backslash is an ordinary character for kcat. The passwords of keys have one name in both clients, so the other lines decide. */
+    /**
+     * kcat treats a backslash as an ordinary character. Key passwords have the same name in both clients, so the other lines decide which
+     * syntax they use.
+     */
     private static String withJavaEscapes(String text) {
         boolean isOfKcat =
                 text.lines().anyMatch(line -> OF_LIBRDKAFKA.matcher(line).lookingAt());
@@ -58,7 +61,7 @@ record KafkaProperties(Path file, Properties values) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Earlier versions needed each backslash twice, and such a line keeps its meaning. */
+    /** If every backslash on the line is doubled, each pair counts as one, as in Java's syntax. */
     private static String withLiteralBackslashes(String line) {
         return line.replace("\\\\", "").contains("\\") ? line.replace("\\", "\\\\") : line;
     }
@@ -100,7 +103,7 @@ record KafkaProperties(Path file, Properties values) {
         return ClientSecurity.of(TlsContexts.of(identity(), TlsContexts.trust(authorities())));
     }
 
-    /** The trusted certificates; none when the file names no trust store. */
+    /** The trusted certificates; empty if the file names no trust store. */
     List<X509Certificate> authorities() {
         String password = get("ssl.truststore.password").orElse("");
         return inline("ssl.truststore.certificates", "")
@@ -159,7 +162,7 @@ record KafkaProperties(Path file, Properties values) {
                 .orElseGet(() -> option(name));
     }
 
-    /** For librdkafka, a folder or the word "probe" stands for the system's authorities. */
+    /** In librdkafka, a directory or the word "probe" means the system's CAs. */
     Optional<KeyFile> trustedFile(String key) {
         return unquoted(key)
                 .filter(name -> !name.equals("probe") && !Files.isDirectory(path(name)))
@@ -175,7 +178,7 @@ record KafkaProperties(Path file, Properties values) {
         return Optional.ofNullable(options().values().getProperty(name));
     }
 
-    /** The options in {@code sasl.jaas.config}. The options {@code ssl.*} are for the OAuth provider. */
+    /** The options in {@code sasl.jaas.config}. Its {@code ssl.*} options apply to the OAuth provider. */
     KafkaProperties options() {
         Properties options = new Properties();
         JAAS_OPTION
@@ -203,7 +206,7 @@ record KafkaProperties(Path file, Properties values) {
         }
     }
 
-    /** For values that never begin with a quote. A password may. */
+    /** Strips quotes. Not for passwords, which may really start with one. */
     private Optional<String> unquoted(String key) {
         return get(key).map(value -> value.replaceFirst("^([\"'])(.*)\\1$", "$2"));
     }
@@ -212,7 +215,6 @@ record KafkaProperties(Path file, Properties values) {
         return Optional.ofNullable(values.getProperty(key)).map(String::strip).filter(value -> !value.isEmpty());
     }
 
-    /** A line that is not UTF-8 is taken as ISO 8859-1, as Kafka's Java client takes it. */
     private static String text(Path file) {
         try {
             return TextLine.readAll(file).stream().map(TextLine::text).collect(Collectors.joining("\n"));

@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Administration of links, which copy the topics of another cluster with their offsets. Every method blocks; it fails with {@link
- * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code is {@code UNSUPPORTED} until all brokers are upgraded,
- * and {@code UNKNOWN_LINK} for a name that no link has. The cluster's metadata has stored a change when its method returns.
- * {@link #check}, {@link #create} and {@link #alter} wait for the source: the operation timeout must be above the source's
- * {@code request.timeout.ms}.
+ * Manages links, which mirror another cluster's topics with their offsets. Every method blocks, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code is {@code UNKNOWN_LINK} if no link has the given
+ * name. A change is committed when its method returns. {@link #check}, {@link #create} and {@link #alter} wait for the source, so the
+ * operation timeout must exceed the source's {@code request.timeout.ms}.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void copy(GokafkaClient client) {
@@ -33,8 +34,6 @@ import java.util.Optional;
  *     System.out.println(client.links().describe("old").summary().lag());
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Links {
     private final Caller caller;
@@ -43,7 +42,10 @@ public final class Links {
         this.caller = caller;
     }
 
-    /** What a link would copy, and what stands in its way. Changes nothing. {@code SOURCE_FAILED} when the source cannot be read. */
+    /**
+     * Reports what a link would mirror and what would prevent it, without changing anything. Fails with {@code SOURCE_FAILED} if the source
+     * cannot be read.
+     */
     public CheckLink.Result check(SourceContact source, LinkScope scope) {
         return caller.askWithLongTimeout(new CheckLink(source, scope), _ -> Optional.empty());
     }
@@ -51,8 +53,8 @@ public final class Links {
     /**
      * Creates a link; see {@link CreateLink}.
      *
-     * @param bytesPerSecond the most that the link reads from the source; 0 for no limit
-     * @return what the link will copy; empty when the link was created, but the answer that said so was lost
+     * @param bytesPerSecond the maximum rate at which the link reads from the source; 0 for no limit
+     * @return what the link will mirror; empty if the link was created but the response was lost
      */
     public Optional<CheckLink.Result> create(String name, SourceContact source, LinkScope scope, long bytesPerSecond) {
         CheckLink.Result lost = new CheckLink.Result("", List.of(), 0, 0, 0, List.of(), List.of(), List.of());
@@ -63,7 +65,7 @@ public final class Links {
         return Optional.of(created.plan()).filter(plan -> !plan.equals(lost));
     }
 
-    /** All links by name, as of the last second. */
+    /** All links, sorted by name. The figures may be a second old. */
     public List<LinkSummary> list() {
         return caller.ask(new DescribeLinks(Optional.empty())).links().stream()
                 .map(DescribeLinks.Link::summary)
@@ -75,7 +77,7 @@ public final class Links {
         return caller.ask(new DescribeLinks(Optional.of(name))).links().getFirst();
     }
 
-    /** Changes the source's addresses and credentials, the scope or the rate of a link. */
+    /** Changes a link's source addresses and credentials, scope or rate limit. */
     public void alter(AlterLink change) {
         caller.askWithLongTimeout(change, _ -> Optional.empty());
     }
@@ -85,27 +87,27 @@ public final class Links {
         caller.ask(new PauseLink(name));
     }
 
-    /** Ends a pause, and lets all stopped partitions try again. */
+    /** Resumes a paused link, and retries all of its stopped partitions. */
     public void resume(String name) {
         var _ = resume(name, List.of(), false);
     }
 
-    /** As {@link ResumeLink} says; returns the partitions whose gaps are accepted. */
+    /** Resumes a link as described in {@link ResumeLink}, and returns the partitions whose gaps were accepted. */
     public List<TopicPartition> resume(String name, List<String> topics, boolean acceptGaps) {
         return caller.ask(new ResumeLink(name, topics, acceptGaps)).acceptedGaps();
     }
 
     /**
-     * Begins or cancels the promotion of the topics that match some patterns, and returns their names. Does not wait: a topic is writable once
-     * {@link #describe} shows it as promoted. The topic's note then says what was lost.
+     * Starts or cancels the promotion of the topics that match the patterns, and returns their names without waiting. A topic is writable
+     * once {@link #describe} shows it as promoted, and its note then says what was lost.
      */
     public List<String> promote(String name, List<String> topics, PromoteTopics.Mode mode) {
         return caller.ask(new PromoteTopics(name, topics, mode)).topics();
     }
 
     /**
-     * Compares a partition of a copy with its source, and returns the sums of all steps. Both sides read the whole partition. The operation
-     * timeout holds for each step.
+     * Compares a mirror partition with its source in several steps, and returns the totals. Both sides read the whole partition. The
+     * operation timeout applies to each step.
      */
     public VerifyCopy.Result verify(TopicPartition partition) {
         VerifyCopy.Result sum = new VerifyCopy.Result(0, false, 0, 0, 0, Optional.empty());
@@ -122,7 +124,9 @@ public final class Links {
         return sum;
     }
 
-    /** Compares groups, queues, schemas, ACLs and quotas with the source, for the topics that match some patterns; see {@link VerifyLink}. */
+    /**
+     * Compares groups, queues, schemas, ACLs and quotas with the source, for the topics that match the patterns; see {@link VerifyLink}.
+     */
     public VerifyLink.Result verify(String name, List<String> topics) {
         return caller.askWithLongTimeout(new VerifyLink(name, topics), _ -> Optional.empty());
     }

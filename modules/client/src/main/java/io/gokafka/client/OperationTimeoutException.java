@@ -3,9 +3,9 @@ package io.gokafka.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation did not succeed in its time, however often it was tried. The message says what was tried, how often, for how
- * long and what came of the last attempt; the cause is that of the last attempt. Whether the operation was carried out is
- * unknown if an attempt ended without an answer.
+ * Thrown when an operation does not succeed within its timeout despite retries. The message says what was attempted, how many times, for
+ * how long, and how the last attempt failed; that failure is also the cause. If any attempt got no response, the operation may or may not
+ * have taken effect.
  *
  * {@snippet :
  * String whyNot(GokafkaClient client) {
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationTimeoutException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates one with what was tried, and the failure of the last attempt if there was one. */
+    /** Creates an exception with a description of what was attempted, and the last attempt's failure if there was one. */
     public OperationTimeoutException(String message, @Nullable Throwable last) {
         super(message, last);
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Reads single records by their offsets. Keeps the last batch, because dead letters often come from one batch. For one thread. */
+/** Reads individual records by offset. It caches the last batch, because dead letters often come from the same one. Not thread-safe. */
 final class OriginalRecords {
     private static final int ATTEMPTS = 3;
 
@@ -35,7 +35,7 @@ final class OriginalRecords {
         this.caller = caller;
     }
 
-    /** Empty only when the record is known to be gone. Throws when that cannot be found out. */
+    /** Returns empty only if the record is known to be gone, and throws if that cannot be determined. */
     Optional<Record> read(DeadLetter letter) {
         TopicPartition partition = letter.partition();
         Place place = new Place(partition, letter.offset());
@@ -74,7 +74,7 @@ final class OriginalRecords {
             if (!last.code().isRetriable()) {
                 break;
             }
-            // Finds the leader, and returns when the leader knows all committed records.
+            // Finds the leader, and returns once it knows of all committed records.
             var _ = caller.ask(new ListOffsets(topic, partition, new ListOffsets.Query.Latest()));
         }
         throw last.toException();

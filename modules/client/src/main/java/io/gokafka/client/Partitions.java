@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Administration of partitions: where they are, who leads them, what they keep. Every method blocks, at most for the operation
- * timeout; it fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages partitions' placement, leadership and records. Every method blocks for at most the operation timeout, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void toOtherBrokers(GokafkaClient client) {
@@ -40,11 +40,11 @@ public final class Partitions {
     }
 
     /**
-     * Deletes the records below an offset, for good.
+     * Permanently deletes the records below an offset.
      *
-     * @param offset the first offset to keep, or {@link DeleteRecords#HIGH_WATERMARK} to delete all that is committed
-     * @return the first offset that the partition has now
-     * @throws io.gokafka.api.request.RequestException of code {@code OFFSET_OUT_OF_RANGE} when it is beyond what is committed
+     * @param offset the first offset to keep, or {@link DeleteRecords#HIGH_WATERMARK} to delete all committed records
+     * @return the partition's new log start offset
+     * @throws io.gokafka.api.request.RequestException with code {@code OFFSET_OUT_OF_RANGE} if the offset is beyond the high watermark
      */
     public long deleteRecords(TopicPartition partition, long offset) {
         DeleteRecords request =
@@ -59,40 +59,40 @@ public final class Partitions {
     }
 
     /**
-     * Moves a partition to other brokers. Answered when that is decided: {@link #moving} lists it until it is done.
+     * Starts moving a partition to other brokers. {@link #moving} lists it until the move is complete.
      *
-     * @param replicas the brokers that shall keep it, the preferred leader first
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICA_ASSIGNMENT} when that cannot be
+     * @param replicas the target replicas, preferred leader first
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REPLICA_ASSIGNMENT} if the assignment is not possible
      */
     public void move(TopicPartition partition, List<BrokerId> replicas) {
         caller.ask(new ReassignPartition(partition.topic(), partition.partition(), Optional.of(replicas)));
     }
 
     /**
-     * Moves a whole topic, or the replicas of a whole broker. Answered when that is decided: {@link #moving} lists the partitions until they
-     * are done.
+     * Starts moving a whole topic, or all of a broker's replicas. {@link #moving} lists the partitions until their moves are complete.
      *
-     * @return the moves that have begun, or would
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICA_ASSIGNMENT} when that cannot be
+     * @return the moves that were started, or would be
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REPLICA_ASSIGNMENT} if the move is not possible
      */
     public List<PlannedMove> move(MoveReplicas request) {
         return caller.ask(request).moves();
     }
 
     /**
-     * Gives each partition of a topic the same number of replicas, on brokers that the cluster chooses. Answered when that is decided.
+     * Sets the replication factor of every partition of a topic, letting the cluster choose the brokers. Does not wait for the moves to
+     * finish.
      *
-     * @return the moves that have begun
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICATION_FACTOR} when too few brokers are up
+     * @return the moves that were started
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REPLICATION_FACTOR} if too few brokers are up
      */
     public List<PlannedMove> setReplicationFactor(String topic, int factor) {
         return caller.ask(new AlterReplicationFactor(topic, factor, false)).moves();
     }
 
     /**
-     * Gives up a move: the partition goes back to where it was.
+     * Cancels a move, which returns the partition to its original replicas.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code NO_REASSIGNMENT} when it is not being moved
+     * @throws io.gokafka.api.request.RequestException with code {@code NO_REASSIGNMENT} if it is not being moved
      */
     public void stopMoving(TopicPartition partition) {
         caller.ask(
@@ -108,33 +108,36 @@ public final class Partitions {
     }
 
     /**
-     * Makes the preferred replica of a partition, the first of its replicas, its leader.
+     * Makes a partition's preferred (first) replica its leader.
      *
-     * @return whether it does so since now; false: it led before
+     * @return true if it became the leader, or false if it already was
      */
     public boolean electLeader(TopicPartition partition) {
         return elect(new ElectLeader(partition.topic(), partition.partition()));
     }
 
     /**
-     * Lets a partition go on that has no leader and cannot elect one, because a majority of its replicas is lost for good: the best that is left leads,
-     * with what it has. What was acknowledged and only the lost ones had is lost. Never for replicas that are merely away: they would
-     * go on beside it.
+     * Recovers a partition that has no leader and cannot elect one, because a majority of its replicas is permanently lost. The best
+     * remaining replica becomes the leader, and acknowledged records that only the lost replicas had are lost. Never use this for replicas
+     * that are merely unreachable, since they would carry on independently.
      *
-     * @return whether it has a leader since now; false: it had one before
+     * @return true if a leader was elected, or false if the partition already had one
      */
     public boolean electUncleanLeader(TopicPartition partition) {
         return elect(new ElectLeader(partition.topic(), partition.partition(), true));
     }
 
-    /** As {@link #electUncleanLeader}, but fails unless a remaining replica provably has every acknowledged record, as one of two replicas has. */
+    /**
+     * Like {@link #electUncleanLeader}, but fails unless a remaining replica provably has every acknowledged record, such as either of two
+     * replicas.
+     */
     public boolean electLeaderWithoutLoss(TopicPartition partition) {
         return elect(new RecoverPartition(partition.topic(), partition.partition(), Optional.empty()));
     }
 
     private boolean elect(Request<ElectLeader.Result> request) {
         try {
-            // After an attempt without an answer, "it leads" may mean that the attempt has made it the leader.
+            // After a lost response, "already the leader" may mean that the first attempt elected it.
             caller.ask(
                     request,
                     failure -> failure.code() == ErrorCode.ELECTION_NOT_NEEDED

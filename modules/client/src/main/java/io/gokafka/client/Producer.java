@@ -3,14 +3,14 @@ package io.gokafka.client;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends records, in batches, each to the leader of its partition.
+ * Sends records in batches to the leaders of their partitions.
  *
- * <p><b>Order and duplicates.</b> The records that one thread sends to one partition are appended in that order, and each once,
- * whatever fails on the way: a batch whose outcome is unknown is sent again with the same sequence numbers, and nothing behind
- * it overtakes it. When a future fails with {@link OperationTimeoutException}, that record may be in the log nevertheless.
+ * <p><b>Ordering and duplicates.</b> The records that one thread sends to one partition are appended in order and exactly once, whatever
+ * fails along the way: a batch whose outcome is unknown is resent with the same sequence numbers, and no later batch overtakes it. If a
+ * future fails with {@link OperationTimeoutException}, its record may still be in the log.
  *
- * <p><b>Threading.</b> Safe for use by several threads. Futures complete on the producer's own threads: what depends on them
- * must not block, and must not send to a full buffer.
+ * <p><b>Threading.</b> Thread-safe. Futures complete on the producer's own threads, so dependent actions must not block, which includes
+ * sending while the buffer is full.
  *
  * {@snippet :
  * void load(GokafkaClient client, List<String> lines) {
@@ -29,25 +29,25 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Producer extends AutoCloseable {
     /**
-     * Sends a record as soon as it, or its batch, may go. Blocks while the buffer is full, at most for the delivery timeout, and
-     * on the first use of a topic until it is known, at most for the operation timeout.
+     * Queues a record to be sent with its batch. Blocks for up to the delivery timeout while the buffer is full, and for up to the
+     * operation timeout to get a topic's metadata on first use.
      *
-     * @return where the record is, once it is acknowledged; fails with {@link io.gokafka.api.request.RequestException} when a
-     *     broker refuses it, and with {@link OperationTimeoutException} when the delivery timeout has passed
-     * @throws IllegalStateException when the producer is closed
-     * @throws java.util.concurrent.CancellationException when the thread is interrupted while it blocks; the record is not sent
+     * @return the record's position once it is acknowledged. It fails with {@link io.gokafka.api.request.RequestException} if a broker
+     *     rejects the record, or with {@link OperationTimeoutException} if the delivery timeout expires
+     * @throws IllegalStateException if the producer is closed
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted while blocked, in which case the record is not sent
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord record);
 
     /**
-     * Waits until the futures of all records that were sent before are completed, at most for the delivery timeout. Lingering
-     * batches go at once. In a callback of such a future it does not wait, as that would hold up what it waits for.
+     * Sends lingering batches immediately, and waits up to the delivery timeout for the futures of all earlier records to complete. It does
+     * not wait when called from a callback of such a future, since that would deadlock.
      *
-     * @throws java.util.concurrent.CancellationException when the thread is interrupted; the records are still being sent
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted; the records are still sent
      */
     void flush();
 
-    /** Sends what is left, as {@link #flush} does, and ends. Further calls do nothing. */
+    /** Sends the remaining records, like {@link #flush}, and closes the producer. Further calls do nothing. */
     @Override
     void close();
 }

@@ -3,8 +3,8 @@ package io.gokafka.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A newer producer of the same transactional id has taken over. Nothing of the open transaction takes effect, and this producer can do nothing more:
- * close it. If that is a surprise, two programs use one id.
+ * Thrown when a newer producer with the same transactional ID has taken over. The open transaction has no effect, and this producer is
+ * unusable, so close it. If you did not expect this, two programs are using the same ID.
  *
  * {@snippet :
  * void run(TransactionalProducer producer, ProducerRecord record) {
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProducerFencedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates one that names the producer, with the broker's refusal. */
+    /** Creates an exception with a message that names the producer, and the broker's error as its cause. */
     public ProducerFencedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

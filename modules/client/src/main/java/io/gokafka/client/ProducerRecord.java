@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record to send. The arrays are shared, not copied: do not change them before the record is sent.
+ * A record to send. The arrays are shared, not copied, so do not modify them until the record has been sent.
  *
  * {@snippet :
  * ProducerRecord plain = ProducerRecord.of("orders", "a line of text");
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * @param topic the topic
- * @param partition the partition, from 0; empty: chosen by the key's hash, or without a key so that batches fill
+ * @param partition the partition, from 0; if empty, it is chosen by the key's hash or, without a key, so that batches fill up
  * @param key the key's bytes, or null
  * @param value the value's bytes, or null (a tombstone in a compacted topic)
- * @param headers in their order; may be empty
- * @param timestamp milliseconds since 1970-01-01 UTC, 0 or more; empty: now
+ * @param headers in order; may be empty
+ * @param timestamp in milliseconds since the epoch, 0 or more; empty for the current time
  */
 public record ProducerRecord(
         String topic,
@@ -33,7 +33,7 @@ public record ProducerRecord(
         byte @Nullable [] value,
         List<Header> headers,
         OptionalLong timestamp) {
-    // Written out: javac drops the annotations of a compact constructor's parameters, and callers could not pass null.
+    // Declared in full, because javac drops the annotations on a compact constructor's parameters, and callers could then not pass null.
     public ProducerRecord(
             String topic,
             OptionalInt partition,
@@ -56,32 +56,32 @@ public record ProducerRecord(
         return of(topic, null, value);
     }
 
-    /** A record with a key, or null. */
+    /** A record with a key, which may be null. */
     public static ProducerRecord of(String topic, byte @Nullable [] key, byte @Nullable [] value) {
         return new ProducerRecord(topic, OptionalInt.empty(), key, value, List.of(), OptionalLong.empty());
     }
 
-    /** A record of text, in UTF-8. */
+    /** A record with a text value, encoded as UTF-8. */
     public static ProducerRecord of(String topic, String value) {
         return of(topic, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A record of text with a key, in UTF-8. */
+    /** A record with a text key and value, encoded as UTF-8. */
     public static ProducerRecord of(String topic, String key, String value) {
         return of(topic, key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The same record for a certain partition. */
+    /** A copy for a specific partition. */
     public ProducerRecord withPartition(int number) {
         return new ProducerRecord(topic, OptionalInt.of(number), key, value, headers, timestamp);
     }
 
-    /** The same record with other headers. */
+    /** A copy with different headers. */
     public ProducerRecord withHeaders(List<Header> newHeaders) {
         return new ProducerRecord(topic, partition, key, value, newHeaders, timestamp);
     }
 
-    /** The same record with a certain timestamp, milliseconds since 1970-01-01 UTC. */
+    /** A copy with an explicit timestamp, in milliseconds since the epoch. */
     public ProducerRecord withTimestamp(long millis) {
         return new ProducerRecord(topic, partition, key, value, headers, OptionalLong.of(millis));
     }

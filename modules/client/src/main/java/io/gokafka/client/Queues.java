@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Administration of share groups. {@link Groups} lists, describes and deletes share groups, and changes their settings. Every method blocks;
- * it fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages share groups. {@link Groups} lists, describes and deletes share groups, and changes their settings. Every method blocks, and
+ * fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * long waiting(GokafkaClient client) {
@@ -35,12 +35,12 @@ public final class Queues {
         this.caller = caller;
     }
 
-    /** How far a share group is in each partition that it has used. A group that does not exist has no statistics. */
+    /** A share group's progress in each partition that it has used; empty if the group does not exist. */
     public List<QueueFigures> figures(String group) {
         return caller.ask(new DescribeShareOffsets(group, Optional.empty())).partitions();
     }
 
-    /** The statistics of all share groups, by group, topic and partition. Every reachable broker is asked. */
+    /** The statistics of all share groups, sorted by group, topic and partition. Every reachable broker is asked. */
     public List<QueueFigures> figures() {
         return caller.everyBroker(new DescribeQueues()).stream()
                 .flatMap(result -> result.partitions().stream())
@@ -51,21 +51,21 @@ public final class Queues {
     }
 
     /**
-     * Sets where a share group without members goes on, and forgets its acknowledgements and delivery counts in these partitions. Creates the group if
-     * there is none.
+     * Resets the start offsets of an empty share group, discarding its acknowledgements and delivery counts in these partitions. The group
+     * is created if it does not exist.
      *
-     * @param offsets the first offset to deliver, 0 or more, by partition
-     * @throws io.gokafka.api.request.RequestException of code {@code GROUP_NOT_EMPTY} when the group has members; of {@code UNKNOWN_TOPIC} or
-     *     {@code UNKNOWN_PARTITION} when there is no such partition: the offsets of the others are set
+     * @param offsets the first offset to deliver in each partition, 0 or more
+     * @throws io.gokafka.api.request.RequestException with code {@code GROUP_NOT_EMPTY} if the group has members, or with {@code
+     *     UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION} if a partition does not exist, in which case the other offsets are still set
      */
     public void reset(String group, Map<TopicPartition, Long> offsets) {
         throwFirst(caller.ask(new AlterShareOffsets(group, offsets)).failures().values());
     }
 
     /**
-     * Forgets how far a share group without members is in a topic.
+     * Deletes an empty share group's progress in a topic.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code GROUP_NOT_EMPTY}, {@code UNKNOWN_GROUP} or {@code UNKNOWN_TOPIC}
+     * @throws io.gokafka.api.request.RequestException with code {@code GROUP_NOT_EMPTY}, {@code UNKNOWN_GROUP} or {@code UNKNOWN_TOPIC}
      */
     public void deleteOffsets(String group, String topic) {
         throwFirst(caller.ask(new DeleteShareOffsets(group, List.of(topic)))
@@ -74,11 +74,13 @@ public final class Queues {
     }
 
     /**
-     * Sends a group's dead letters back, as {@link Redrive} describes. Takes as long as the letters need. After a failure, call it again.
+     * Redrives a group's dead letters, as described in {@link Redrive}. It blocks for as long as that takes, and can be called again after
+     * a failure.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REQUEST} when the group has no dead-letter topic, or when the letters
-     *     would reach other groups or name a topic that the group does not read; of code {@code RECORD_TOO_LARGE} when the target refuses a record
-     * @throws ProducerFencedException when another redrive of the group has begun
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REQUEST} if the group has no dead-letter topic, or if the
+     *     dead letters would reach other groups or name a topic that the group does not read; with code {@code RECORD_TOO_LARGE} if the
+     *     target rejects a record
+     * @throws ProducerFencedException if another redrive of the group has started
      */
     public Redrive.Result redrive(Redrive redrive) {
         return new RedriveRun(client, caller, redrive).run();

@@ -1,13 +1,15 @@
 package io.gokafka.client;
 
-/** Which of a partition's brokers a consumer reads from. All show the same records at the same offsets, and only committed ones. */
+/**
+ * Which of a partition's replicas a consumer reads from. All of them return the same records at the same offsets, and only committed ones.
+ */
 public enum ReadFrom {
-    /** From its leader, which has every committed record. */
+    /** The leader, which has every committed record. */
     LEADER,
     /**
-     * From any broker that keeps it, in turn: this spares the leader, and goes on while there is none. Such a broker hears of new
-     * records a little later than the leader commits them, so the end of the partition may be seen late. One that has nothing new,
-     * cannot be reached or does not have the partition is followed by another one. Where to begin is asked of the leader as always.
+     * Any replica, in rotation, which offloads the leader and keeps working while there is none. Followers learn of new records slightly
+     * after the leader commits them, so the latest records may arrive late. The consumer moves on from a replica that has nothing new, is
+     * unreachable or does not have the partition. Starting offsets are still looked up on the leader.
      */
     ANY_REPLICA
 }

@@ -4,10 +4,10 @@ import io.gokafka.api.TopicPartition;
 import java.util.Collection;
 
 /**
- * Is told when a consumer of a group is given partitions, and when it must give some up.
+ * Is notified when a consumer's group assigns or revokes partitions.
  *
- * <p><b>Threading.</b> Called within {@code poll} and {@code close}, by their thread. The consumer may be used, to commit for
- * example.
+ * <p><b>Threading.</b> Called from within {@code poll} and {@code close}, on the caller's thread. It may use the consumer, for example to
+ * commit.
  *
  * {@snippet :
  * RebalanceListener listener = new RebalanceListener() {
@@ -19,13 +19,13 @@ import java.util.Collection;
  * }
  */
 public interface RebalanceListener {
-    /** These partitions are read from now on. */
+    /** Called when these partitions have been assigned. */
     default void onAssigned(Collection<TopicPartition> partitions) {}
 
-    /** These partitions are given up; nobody else has them yet, so this is the time to commit. */
+    /** Called when these partitions are being revoked. No other member has them yet, so this is the time to commit. */
     default void onRevoked(Collection<TopicPartition> partitions) {}
 
-    /** These partitions were taken away: others may have them already, and commits are refused. */
+    /** Called when these partitions were lost. Other members may already have them, so commits are rejected. */
     default void onLost(Collection<TopicPartition> partitions) {
         onRevoked(partitions);
     }

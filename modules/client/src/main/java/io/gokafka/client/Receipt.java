@@ -4,7 +4,7 @@ import io.gokafka.api.request.Failure;
 import java.util.Optional;
 
 /**
- * What became of an acknowledgement.
+ * The outcome of an acknowledgement.
  *
  * {@snippet :
  * void acceptAndCheck(Delivery delivery) {
@@ -16,16 +16,16 @@ import java.util.Optional;
  * }
  *
  * @param status whether the acknowledgement took effect
- * @param failure why the acknowledgement is not confirmed; empty when it is
+ * @param failure why the acknowledgement is not confirmed; empty if it is
  */
 public record Receipt(Status status, Optional<Failure> failure) {
     /** Whether an acknowledgement took effect. */
     public enum Status {
-        /** It took effect. An accept or a reject is on a majority's disks, and the group never gets the record again. */
+        /** It took effect. An accept or reject is durable on a majority of replicas, and the group never gets the record again. */
         CONFIRMED,
-        /** It had no effect, usually because the lock had ended or the partition's leader had changed. */
+        /** It had no effect, usually because the lock had expired or the partition's leader had changed. */
         REFUSED,
-        /** The answer was lost. The acknowledgement may have taken effect, or the record may come again. */
+        /** The response was lost. The acknowledgement may have taken effect, or the record may be redelivered. */
         UNKNOWN
     }
 

@@ -3,7 +3,7 @@ package io.gokafka.client;
 import io.gokafka.api.TopicPartition;
 
 /**
- * Where a record that was sent has its place.
+ * The position of a record that was sent.
  *
  * {@snippet :
  * String place(Producer producer) {
@@ -14,7 +14,7 @@ import io.gokafka.api.TopicPartition;
  *
  * @param partition the partition
  * @param offset its offset; -1 with {@link io.gokafka.api.request.Acks#NONE}
- * @param timestamp its timestamp, milliseconds since 1970-01-01 UTC; the time at which the broker has appended it where the topic
- *     wants that ({@code message.timestamp.type=LogAppendTime})
+ * @param timestamp its timestamp in milliseconds since the epoch, which is the broker's append time if the topic has {@code
+ *     message.timestamp.type=LogAppendTime}
  */
 public record RecordMetadata(TopicPartition partition, long offset, long timestamp) {}

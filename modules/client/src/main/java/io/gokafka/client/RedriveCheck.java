@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Refuses to send dead letters back to a topic where they would do harm. For one thread. */
+/** Refuses to send dead letters back to a topic where they would do harm. Not thread-safe. */
 final class RedriveCheck {
     private static final int NAMED_GROUPS = 5;
 
@@ -32,8 +32,8 @@ final class RedriveCheck {
     }
 
     /**
-     * Throws {@link RequestException} when a letter names an existing topic that the group does not read. Whoever may write to the dead-letter topic
-     * can invent such a letter, and the redrive would read or write that topic with its own user's rights.
+     * Throws {@link RequestException} if a dead letter names an existing topic that the group does not read. Anyone who can write to the
+     * dead-letter topic can forge one, and the redrive would then read or write that topic with its own user's permissions.
      */
     void trust(DeadLetter letter) {
         String topic = letter.partition().topic();
@@ -63,7 +63,7 @@ final class RedriveCheck {
         }
     }
 
-    /** Throws {@link RequestException} unless the topic exists, and may get the records. */
+    /** Throws {@link RequestException} unless the topic exists and may receive the records. */
     void allow(String topic) {
         if (allowed.contains(topic)) {
             return;
@@ -91,7 +91,7 @@ final class RedriveCheck {
         try {
             return caller.ask(new FindHiddenReaders(topic)).found();
         } catch (RequestException e) {
-            // Earlier brokers cannot tell. A user without write can only make a dry run.
+            // A user without write permission can only do a dry run.
             if (e.code() == ErrorCode.UNSUPPORTED || e.code() == ErrorCode.TOPIC_DENIED) {
                 return false;
             }

@@ -24,25 +24,28 @@ import java.util.SequencedSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** One {@link Redrive}. It ends where the dead-letter topic ended at its start, so a record that dies again is not sent in circles. For one use. */
+/**
+ * A single run of a {@link Redrive}. It stops at the end offsets that the dead-letter topic had when it started, so a record that fails
+ * again does not loop forever.
+ */
 final class RedriveRun {
     private static final int LETTERS_IN_A_TRANSACTION = 500;
     private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
     private static final int NAMED_MISSING = 10;
 
-    /** A larger record has a transaction of its own: the target may refuse that record, which must not abort other records. */
+    /** A larger record gets its own transaction, so that if the target rejects it, other records are not aborted too. */
     private static final int LARGE_RECORD = 256 << 10;
 
-    /** A new leader repeats only its predecessor's last letters, so duplicates stand close together. */
+    /** A new leader repeats only its predecessor's last dead letters, so duplicates are close together. */
     private static final int REMEMBERED_LETTERS = 100_000;
 
-    /** A record may have fitted its topic only when compressed. Every Kafka client reads gzip without a further library. */
+    /** A record may have fit its topic only when compressed. Every Kafka client reads gzip without an extra library. */
     private static final ProducerConfig COMPRESSING = ProducerConfig.defaults().withCompression(Compression.GZIP);
 
-    /** A dead record. Letters without a topic id are told apart by a hash of their copies. */
+    /** Identifies a dead record. Dead letters without a topic ID are distinguished by a hash of their copies. */
     private record Origin(TopicPartition partition, long offset, Optional<UUID> topicId, int copyHash) {}
 
-    /** The new record for the letter at an offset. */
+    /** The new record for the dead letter at an offset. */
     private record Resend(ProducerRecord record, long letter) {}
 
     private final GokafkaClient client;
@@ -72,7 +75,7 @@ final class RedriveRun {
         if (redrive.isDryRun()) {
             readAll(source, (_, _) -> {});
         } else {
-            // The producer comes first: it ends an earlier redrive, so the progress that is read afterwards is final.
+            // The producer is created first because it fences any earlier redrive, so the progress read afterward is final.
             try (TransactionalProducer producer = client.transactionalProducer(
                     TransactionConfig.of(redrive.progressGroup()).withProducer(COMPRESSING))) {
                 readAll(source, (records, progress) -> commit(producer, records, progress));
@@ -144,7 +147,7 @@ final class RedriveRun {
         }
     }
 
-    /** When the target refuses a record's size, sends the records one at a time to find that record. */
+    /** If the target rejects a record as too large, sends the records one at a time to find it. */
     private void send(
             TopicPartition letters, List<Resend> records, long next, BiConsumer<List<ProducerRecord>, Long> sink) {
         try {
@@ -173,7 +176,7 @@ final class RedriveRun {
                         + ". Raise the topic's max.message.bytes, or " + passOver(letters, refused.letter + 1));
     }
 
-    /** Passes on records, each time with the offset behind their letters. */
+    /** Emits groups of records, each with the offset that follows their dead letters. */
     private void convert(List<ConsumerRecord> letters, RedriveProgress before, BiConsumer<List<Resend>, Long> sink) {
         List<Resend> records = new ArrayList<>();
         long bytes = 0;
@@ -182,7 +185,7 @@ final class RedriveRun {
             try {
                 record = convert(letter, before);
             } catch (RequestException e) {
-                // The message may advise passing over this letter, which must not pass over the letters before it.
+                // The error may advise skipping this dead letter, which must not also skip the ones before it.
                 if (!records.isEmpty()) {
                     sink.accept(records, letter.offset());
                 }
@@ -264,7 +267,7 @@ final class RedriveRun {
         check.allow(topic);
         ProducerRecord record =
                 ProducerRecord.of(topic, dead.key(), dead.value()).withHeaders(letter.headersForResend(dead));
-        // A topic that was created again may have fewer partitions.
+        // A re-created topic may have fewer partitions.
         int partitions = partitionCounts.computeIfAbsent(
                 topic, _ -> client.topics().describe(topic).partitions().size());
         return redrive.target().isEmpty()

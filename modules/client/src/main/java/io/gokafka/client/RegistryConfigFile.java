@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Reads the login and the certificates for another schema registry from the properties of that registry's clients.
+ * Reads the credentials and certificates for another schema registry from a properties file for that registry's clients.
  *
  * {@snippet :
  * ClientSecurity login = RegistryConfigFile.read(java.nio.file.Path.of("registry.properties"));
@@ -20,10 +20,10 @@ public final class RegistryConfigFile {
     private RegistryConfigFile() {}
 
     /**
-     * Reads {@code basic.auth.user.info}, {@code bearer.auth.token} and the {@code ssl.} settings of Kafka's clients, and ignores all others.
-     * A name may begin with {@code schema.registry.}, and then overrides the plain name.
+     * Reads {@code basic.auth.user.info}, {@code bearer.auth.token} and the {@code ssl.} settings of Kafka's clients, and ignores all
+     * others. A name prefixed with {@code schema.registry.} overrides the unprefixed one.
      *
-     * @throws ConfigException when the file, or a file that it names, cannot be used; the message quotes no secret
+     * @throws ConfigException if the file, or a file that it names, cannot be used; the message never quotes a secret
      */
     public static ClientSecurity read(Path file) {
         KafkaProperties properties = withoutPrefix(KafkaProperties.read(file));

@@ -5,9 +5,12 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** A token that a virtual thread renews after half of its lifetime, for as long as a client holds this object. Safe for use by several threads; {@link #get} never blocks. */
+/**
+ * A token that a virtual thread renews halfway through its lifetime, for as long as a client holds this object. Thread-safe; {@link #get}
+ * never blocks.
+ */
 final class RenewedToken implements Supplier<String> {
-    /** For a token whose source names no lifetime. */
+    /** The lifetime assumed for a token whose source does not give one. */
     static final Duration USUAL_LIFETIME = Duration.ofMinutes(1);
 
     private static final System.Logger LOG = System.getLogger(RenewedToken.class.getName());
@@ -32,7 +35,7 @@ final class RenewedToken implements Supplier<String> {
         this.text = text;
     }
 
-    /** Blocks for the first token. The source throws {@link ConfigException}. */
+    /** Blocks until the first token arrives. The source may throw {@link ConfigException}. */
     static RenewedToken of(Supplier<Token> source) {
         Token first = source.get();
         RenewedToken token = new RenewedToken(first.text());
@@ -50,7 +53,7 @@ final class RenewedToken implements Supplier<String> {
         return token;
     }
 
-    /** Returns the next pause. After a failure the old token stays, because it is still valid for a while. */
+    /** Returns the time until the next renewal. After a failure the old token is kept, because it is still valid for a while. */
     private static long renew(WeakReference<RenewedToken> held, Supplier<Token> source) {
         try {
             Token next = source.get();

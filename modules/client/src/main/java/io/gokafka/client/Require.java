@@ -2,7 +2,7 @@ package io.gokafka.client;
 
 import java.time.Duration;
 
-/** Checks of configuration values; each failure says what is wrong. */
+/** Validates configuration values, with messages that say what is wrong. */
 final class Require {
     private Require() {}
 

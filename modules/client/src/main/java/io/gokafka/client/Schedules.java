@@ -9,18 +9,19 @@ import io.gokafka.client.cluster.Caller;
 import java.util.Optional;
 
 /**
- * The records that wait in schedule topics. A producer schedules a record with the header {@link io.gokafka.api.record.ScheduledRecords#deliverAt}.
+ * Manages the pending records in schedule topics. A producer schedules a record with the header {@link
+ * io.gokafka.api.record.ScheduledRecords#deliverAt}.
+ *
+ * <p><b>Failures.</b> Each method blocks, and fails with {@link io.gokafka.api.request.RequestException} or {@link
+ * OperationTimeoutException}. The code {@code INVALID_REQUEST} means that the topic is not a schedule topic.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * boolean cancelReminder(GokafkaClient client, byte[] order) {
  *     return client.schedules().cancel("mails.later", order) == CancelSchedule.Outcome.CANCELLED;
  * }
  * }
- *
- * <p><b>Failures.</b> Each method blocks, and fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code
- * {@code INVALID_REQUEST} says that the topic is no schedule topic.
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Schedules {
     private final Caller caller;
@@ -35,7 +36,8 @@ public final class Schedules {
     }
 
     /**
-     * A page of the waiting records of all partitions, by due time. A record that is moved between two calls can be on both pages, or on neither page.
+     * A page of the pending records in all partitions, ordered by due time. A record that is rescheduled between two calls may appear on
+     * both pages or on neither.
      *
      * @param from usually {@link SchedulePage#next} of the previous page
      * @param limit 0 to {@link ListSchedules#MAX_LIMIT}; 0 asks only for the statistics
@@ -44,7 +46,7 @@ public final class Schedules {
         return SchedulePage.read(caller.topic(topic, false), from, limit, caller::ask);
     }
 
-    /** The waiting record of a key; empty when the record was delivered, cancelled or never scheduled. */
+    /** A key's pending record; empty if it was delivered, canceled or never scheduled. */
     public Optional<ListSchedules.Schedule> find(String topic, byte[] key) {
         return caller
                 .ask(new ListSchedules(topic, partitionOf(topic, key), 0, 0, 1, Optional.of(key)))
@@ -54,9 +56,9 @@ public final class Schedules {
     }
 
     /**
-     * Cancels the waiting record of a key. After an exception, the record may still wait: call again.
+     * Cancels a key's pending record. After an exception the record may still be pending, so call this again.
      *
-     * @return {@code UNCERTAIN} also when an answer was lost, and the repeated request has found no record
+     * @return the outcome, which is also {@code UNCERTAIN} if a response was lost and the retry found no record
      */
     public Outcome cancel(String topic, byte[] key) {
         return caller.askNonIdempotent(

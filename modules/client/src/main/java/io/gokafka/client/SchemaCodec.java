@@ -11,8 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * Converts between JSON and keys or values in Confluent's wire format. The first use of an id asks the registry, and blocks and fails as the
- * methods of {@link Schemas} do. JSON or bytes that do not fit their schema are a {@link SchemaException.InvalidData}, which names the field.
+ * Converts between JSON and keys or values in Confluent's wire format. The first use of an ID queries the registry, so it may block and
+ * fail like the methods of {@link Schemas}. JSON or bytes that do not match their schema cause a {@link SchemaException.InvalidData}, which
+ * names the field.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * String roundTrip(GokafkaClient client) {
@@ -22,8 +25,6 @@ import java.util.Optional;
  *     return codec.decode(value).json();
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class SchemaCodec {
     private static final int MAX_CACHED = 1000;
@@ -31,7 +32,7 @@ public final class SchemaCodec {
     private final Schemas schemas;
     private final SchemaFormats formats;
 
-    /** The schema that was used longest ago is first. */
+    /** In least recently used order. */
     private final LinkedHashMap<SchemaKey, Known> cache = new LinkedHashMap<>(16, 0.75f, true);
 
     private record Known(int id, ParsedSchema schema) {}
@@ -42,30 +43,30 @@ public final class SchemaCodec {
     }
 
     /**
-     * The key or value for one JSON value.
+     * Encodes one JSON value as a key or value.
      *
-     * @param message which message of a Protobuf schema; empty for the first one, and for the other formats
+     * @param message the message of a Protobuf schema to use; empty for the first one, and for other formats
      */
     public byte[] encode(int id, String json, Optional<String> message) {
         return WireFormat.frame(id, schema(id).encode(json, message));
     }
 
-    /** A key or value as JSON. {@link WireFormat#schemaId(byte[])} tells beforehand whether the bytes have an id. */
+    /** Decodes a key or value to JSON. Use {@link WireFormat#schemaId(byte[])} to check first whether the bytes have a schema ID. */
     public ParsedSchema.Decoded decode(byte[] framed) {
         return schema(WireFormat.schemaId(framed).orElseThrow()).decode(WireFormat.payload(framed));
     }
 
-    /** A key or value as JSON, also when a header of its record names the schema. */
+    /** Decodes a key or value to JSON, even if its schema is identified by a record header. */
     public ParsedSchema.Decoded decode(FramedBytes framed) {
         return known(framed.schema()).schema().decode(framed.payload());
     }
 
-    /** The id of the schema that a record names. */
+    /** The ID of the schema that a record names. */
     public int id(SchemaKey key) {
         return key.guid().isEmpty() ? key.id() : known(key).id();
     }
 
-    /** The parsed schema of an id. */
+    /** The parsed schema with this ID. */
     public ParsedSchema schema(int id) {
         return known(SchemaKey.of(id)).schema();
     }

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster's schema registry. The calls use the client's connections, so the brokers need no {@code registry-addr}. Every method blocks; it
- * fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The request that a method links to lists the
- * codes. A majority of the registry's replicas has stored a change when its method returns.
+ * The cluster's schema registry. The calls use the client's connections, so the brokers need no {@code registry-addr}. Every method blocks,
+ * and fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The request that a method links to
+ * lists its error codes. A change is durable on a majority of the registry's replicas when its method returns.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * void register(GokafkaClient client) {
@@ -39,8 +41,6 @@ import java.util.Optional;
  *     System.out.println(client.schemas().describe(id).schema().text());
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Schemas {
     private final Caller caller;
@@ -49,12 +49,12 @@ public final class Schemas {
         this.caller = caller;
     }
 
-    /** Adds a schema to a subject, unless the subject has the schema already. Returns the version that has the schema. */
+    /** Registers a schema under a subject, unless it is already registered there, and returns its version. */
     public SchemaVersion register(String subject, SchemaDefinition schema) {
         return register(new RegisterSchema(subject, schema)).version();
     }
 
-    /** As {@link RegisterSchema} says: also with normalization, or with a given id, version and GUID. */
+    /** Registers a schema with normalization or an explicit ID, version and GUID; see {@link RegisterSchema}. */
     public RegisterSchema.Result register(RegisterSchema request) {
         RegisterSchema.Result done = caller.ask(request);
         boolean needsLevel = !request.schema().metadata().isEmpty()
@@ -74,27 +74,27 @@ public final class Schemas {
         return check(new CheckSchema(subject, schema, 0, false));
     }
 
-    /** As {@link CheckSchema} says: also against one version. */
+    /** Checks a schema, optionally against a single version; see {@link CheckSchema}. */
     public CheckSchema.Result check(CheckSchema request) {
         return caller.ask(request);
     }
 
-    /** The version of a subject that has a schema; see {@link FindSchemaVersion}. */
+    /** The version of a subject that matches a schema; see {@link FindSchemaVersion}. */
     public FindSchemaVersion.Result find(FindSchemaVersion request) {
         return caller.ask(request);
     }
 
-    /** The schema of an id, without the id's versions; see {@link DescribeSchema}. */
+    /** The schema with this ID, without its versions; see {@link DescribeSchema}. */
     public DescribeSchema.Result describe(int id) {
         return caller.ask(new DescribeSchema(id));
     }
 
-    /** The schema of an id or a GUID, without its versions; see {@link DescribeSchema}. */
+    /** The schema with this ID or GUID, without its versions; see {@link DescribeSchema}. */
     public DescribeSchema.Result describe(SchemaKey key) {
         return caller.ask(new DescribeSchema(key, DescribeSchema.Detail.SCHEMA));
     }
 
-    /** The schema of an id, with all versions that have the id. */
+    /** The schema with this ID, and all versions that have it. */
     public DescribeSchema.Result describeWithVersions(int id) {
         return caller.ask(new DescribeSchema(id, DescribeSchema.Detail.CONFIRMED_VERSIONS));
     }
@@ -109,7 +109,7 @@ public final class Schemas {
         return caller.ask(new DescribeSchemaVersion(subject, version, includeDeleted));
     }
 
-    /** The subjects whose names begin with a prefix, sorted by name. The operation timeout holds for each page of {@link ListSubjects}. */
+    /** The subjects whose names begin with a prefix, sorted by name. The operation timeout applies to each page of {@link ListSubjects}. */
     public List<ListSubjects.Subject> subjects(String prefix, boolean includeDeleted) {
         List<ListSubjects.Subject> all = new ArrayList<>();
         Optional<String> after = Optional.of("");
@@ -126,7 +126,7 @@ public final class Schemas {
         return caller.ask(new ListSchemaVersions(subject, includeDeleted)).versions();
     }
 
-    /** All versions with their texts, of the subjects whose names begin with a prefix. The operation timeout holds for each page. */
+    /** All versions, with their texts, of the subjects whose names begin with a prefix. The operation timeout applies to each page. */
     public List<ListSchemas.Entry> all(String prefix, boolean includeDeleted) {
         List<ListSchemas.Entry> all = new ArrayList<>();
         Optional<ListSchemas.Position> after = Optional.empty();
@@ -149,7 +149,8 @@ public final class Schemas {
     /**
      * Deletes one version; see {@link DeleteSchemaVersion}.
      *
-     * @param version from 1. {@link SchemaVersion#LATEST} is an {@link IllegalArgumentException}, as a retry would delete a second version
+     * @param version 1 or more. {@link SchemaVersion#LATEST} causes an {@link IllegalArgumentException}, because a retry would delete a
+     *     second version
      */
     public void deleteVersion(String subject, int version, boolean permanent) {
         if (version < 1) {
@@ -174,7 +175,7 @@ public final class Schemas {
         alter(new AlterSchemaConfig(subject, Optional.of(level), Optional.empty(), false));
     }
 
-    /** Sets or removes the compatibility level and the normalization, as {@link AlterSchemaConfig} says. */
+    /** Sets or removes the compatibility level and normalization setting; see {@link AlterSchemaConfig}. */
     public void alter(AlterSchemaConfig change) {
         caller.ask(change);
     }
@@ -185,7 +186,7 @@ public final class Schemas {
     }
 
     /**
-     * A new converter between JSON and the bytes of records. Keep the converter, as it caches the schemas.
+     * Creates a converter between JSON and record bytes. Reuse it, because it caches schemas.
      *
      * @param formats {@link SchemaFormats#onClassPath} in an application that has {@code gokafka-schema-formats}
      */

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads how a link connects to its source from the properties of a Kafka client.
+ * Reads the settings with which a link connects to its source from a Kafka client's properties file.
  *
  * {@snippet :
  * var settings = SourceConfigFile.read(java.nio.file.Path.of("kafka.properties"));
@@ -26,10 +26,10 @@ public final class SourceConfigFile {
     private SourceConfigFile() {}
 
     /**
-     * Reads the settings for TLS and SASL, {@code client.id} and {@code request.timeout.ms}, and ignores all others. Trust stores and key stores
-     * are read on this machine and become PEM text, because a broker reads no file that a request names.
+     * Reads the settings for TLS and SASL, {@code client.id} and {@code request.timeout.ms}, and ignores all others. Trust stores and key
+     * stores are read on this machine and converted to PEM text, because a broker never reads a file that a request names.
      *
-     * @throws ConfigException when the file, or a file that it names, cannot be used; the message quotes no secret
+     * @throws ConfigException if the file, or a file that it names, cannot be used; the message never quotes a secret
      */
     public static SourceSettings read(Path file) {
         KafkaProperties properties = KafkaProperties.read(file);
@@ -48,10 +48,10 @@ public final class SourceConfigFile {
     }
 
     /**
-     * Reads how a link logs in to the registry beside its source, as {@link RegistryConfigFile#read} does. Add the result and
-     * {@link SourceContact#REGISTRY_URL} to the settings of the source.
+     * Reads a link's credentials for its source's schema registry, like {@link RegistryConfigFile#read}. Add the result and {@link
+     * SourceContact#REGISTRY_URL} to the source's settings.
      *
-     * @throws ConfigException when the file, or a file that it names, cannot be used; the message quotes no secret
+     * @throws ConfigException if the file, or a file that it names, cannot be used; the message never quotes a secret
      */
     public static Map<String, String> readRegistry(Path file) {
         KafkaProperties properties = RegistryConfigFile.withoutPrefix(KafkaProperties.read(file));

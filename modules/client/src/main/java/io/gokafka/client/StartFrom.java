@@ -1,9 +1,9 @@
 package io.gokafka.client;
 
-/** Where a consumer begins in a partition for which its group has no committed offset, or one that is not there any more. */
+/** Where a consumer starts in a partition if its group has no committed offset there, or if that offset is out of range. */
 public enum StartFrom {
-    /** At the first record that there is. */
+    /** At the first available record. */
     EARLIEST,
-    /** After the last record: only new ones are read. */
+    /** After the last record, so that only new ones are read. */
     LATEST
 }

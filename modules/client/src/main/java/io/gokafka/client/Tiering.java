@@ -7,16 +7,16 @@ import io.gokafka.client.cluster.Caller;
 import java.util.Optional;
 
 /**
- * Administration of tiered storage. A topic's setting {@code remote.storage.enable} switches tiered storage on. Every method blocks; it fails
- * with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages tiered storage, which a topic enables with {@code remote.storage.enable}. Every method blocks, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * long remoteBytes(GokafkaClient client, String topic) {
  *     return client.tiering().describe(topic).partitions().stream().mapToLong(DescribeTiering.Partition::remoteBytes).sum();
  * }
  * }
- *
- * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Tiering {
     private final Caller caller;
@@ -25,7 +25,7 @@ public final class Tiering {
         this.caller = caller;
     }
 
-    /** The tiered partitions of a topic, or of all topics for an empty name. A partition whose leader does not answer is left out. */
+    /** The tiered partitions of a topic, or of all topics if the name is empty. Partitions whose leader does not respond are omitted. */
     public DescribeTiering.Result describe(String topic) {
         return caller.ask(new DescribeTiering(topic, true));
     }
@@ -35,12 +35,12 @@ public final class Tiering {
         return resumeAllDeletion().partitions();
     }
 
-    /** As {@link #resumeDeletion}, and also tells whether the deletion had been stopped in the whole store. */
+    /** Lets the cluster delete the objects that it has retained since a recovery; see {@link ResumeTierDeletion}. */
     public ResumeTierDeletion.Result resumeAllDeletion() {
         return caller.askWithLongTimeout(new ResumeTierDeletion(), _ -> Optional.empty());
     }
 
-    /** Makes the cluster accept the brokers' object store for tiered topics and backups, in the place of a store that is lost. */
+    /** Makes the cluster adopt the brokers' object store for tiered topics and backups, replacing a store that was lost. */
     public ClaimStore.Result claimStore() {
         return caller.askWithLongTimeout(new ClaimStore(), _ -> Optional.empty());
     }

@@ -20,7 +20,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 
-/** Fetches tokens from an OAuth provider, with the settings of Kafka's client. Throws {@link ConfigException}, which quotes no secret. */
+/**
+ * Fetches tokens from an OAuth provider, using Kafka client settings. Throws {@link ConfigException}, whose message never quotes a secret.
+ */
 record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos) {
     static final String URL = "sasl.oauthbearer.token.endpoint.url";
 
@@ -28,7 +30,7 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_ANSWER_BYTES = 256 << 10;
 
-    /** Blocks. When the provider stays unavailable, the exception's cause is an {@link OperationTimeoutException}. */
+    /** Blocks until it has a token. If the provider stays unavailable, the exception's cause is an {@link OperationTimeoutException}. */
     RenewedToken.Token fetch() {
         List<TokenRequest> requests = TokenRequest.of(properties);
         List<String> refusals = new ArrayList<>();
@@ -77,7 +79,7 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
         }
     }
 
-    /** False when the thread is interrupted. */
+    /** Returns false if the thread is interrupted. */
     private static boolean pause(long millis) {
         try {
             Thread.sleep(millis);

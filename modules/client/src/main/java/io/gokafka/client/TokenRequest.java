@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One way to ask an OAuth provider for a token.
+ * A request for a token from an OAuth provider.
  *
- * @param grant the way, for messages
+ * @param grant the grant type, for messages
  * @param form the encoded body
- * @param secret the client's secret or assertion, which no message may repeat
+ * @param secret the client's secret or assertion, which must never appear in a message
  */
 record TokenRequest(String grant, String form, Optional<String> authorization, String secret) {
     private static final String PREFIX = "sasl.oauthbearer.";
     private static final String CLIENT_CREDENTIALS = "client_credentials";
     private static final String JWT_BEARER = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
-    /** The requests to try in turn; at least one. Reads the assertion's file each time. Throws {@link ConfigException}. */
+    /** The requests to try in order; at least one. Rereads the assertion file each time. Throws {@link ConfigException}. */
     static List<TokenRequest> of(KafkaProperties properties) {
         String scope = properties
                 .get(PREFIX + "scope")
@@ -33,8 +33,8 @@ record TokenRequest(String grant, String form, Optional<String> authorization, S
     }
 
     /**
-     * An assertion is the grant (RFC 7523, section 2.1), or authenticates the client (section 2.2). A file that names neither use means the first
-     * use to earlier versions of this client, and the second use to Kafka's client. So both are tried.
+     * An assertion either is the grant (RFC 7523, section 2.1) or authenticates the client (section 2.2), which is Kafka's default. If the
+     * file does not choose, both are tried.
      */
     private static List<TokenRequest> byAssertion(KafkaProperties properties, String assertion, String scope) {
         Optional<String> id = find(properties, "id", "clientId");
@@ -87,7 +87,7 @@ record TokenRequest(String grant, String form, Optional<String> authorization, S
                                         + "=\"...\" in sasl.jaas.config")));
     }
 
-    /** By the names of Kafka 4.1, of earlier Kafka clients, and of librdkafka. */
+    /** Looks under the names of Kafka 4.1, of earlier Kafka clients and of librdkafka. */
     private static Optional<String> find(KafkaProperties properties, String part, String option) {
         return properties
                 .get(PREFIX + "client.credentials.client." + part)
@@ -103,7 +103,7 @@ record TokenRequest(String grant, String form, Optional<String> authorization, S
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** A provider's text without the secret. */
+    /** Removes the secret from a provider's text. */
     String redacted(String text) {
         String rest = authorization.map(header -> text.replace(header, "...")).orElse(text);
         return secret.isEmpty() ? rest : rest.replace(secret, "...").replace(encoded(secret), "...");

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An OAuth provider's response (RFC 6749, section 5). The client depends on the JDK alone, so patterns find the few fields. Pure. */
+/** An OAuth provider's response (RFC 6749, section 5). Immutable. */
 record TokenResponse(int status, String json) {
     private static final int MAX_DESCRIPTION_LENGTH = 300;
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
@@ -24,7 +24,7 @@ record TokenResponse(int status, String json) {
         return status == 408 || status == 429 || (status >= 500 && status != 501 && status != 505);
     }
 
-    /** For people, in one line: {@code 401 (invalid_client: the secret has expired)}. */
+    /** A one-line description, such as {@code 401 (invalid_client: the secret has expired)}. */
     String describe(TokenRequest request) {
         String cause = Stream.of("error", "error_description")
                 .flatMap(name -> field(name, "\"((?:[^\"\\\\]|\\\\.)++)").stream())
@@ -52,7 +52,7 @@ record TokenResponse(int status, String json) {
                                 : Character.toString(Integer.parseInt(found.group(1), 16))));
     }
 
-    /** The body may have a token. */
+    /** Omits the body, which may contain a token. */
     @Override
     public String toString() {
         return "status " + status;

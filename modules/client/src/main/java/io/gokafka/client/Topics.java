@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Administration of topics. Every method asks the cluster anew and blocks, at most for the operation timeout; it fails with
- * {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
+ * Manages topics. Nothing is cached: every method queries the cluster, blocks for at most the operation timeout, and fails with {@link
+ * io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  *
  * {@snippet :
  * long howMany(GokafkaClient client) {
@@ -45,28 +45,28 @@ public final class Topics {
      * @param name see {@link io.gokafka.api.TopicNames}
      * @param partitions 1 or more; 0 for the cluster's default
      * @param replicationFactor 1 or more; 0 for the cluster's default
-     * @param configs settings of the topic
+     * @param configs the topic's settings
      * @return the topic as it was created
-     * @throws io.gokafka.api.request.RequestException of code {@code TOPIC_EXISTS}, {@code INVALID_TOPIC} and others
+     * @throws io.gokafka.api.request.RequestException with code {@code TOPIC_EXISTS}, {@code INVALID_TOPIC} and others
      */
     public Metadata.Topic create(String name, int partitions, int replicationFactor, Map<String, String> configs) {
         return create(new CreateTopic(name, partitions, replicationFactor, configs, false));
     }
 
     /**
-     * Creates a topic on certain brokers.
+     * Creates a topic with an explicit replica assignment.
      *
      * @param name see {@link io.gokafka.api.TopicNames}
-     * @param replicas for each partition its brokers, the preferred leader first; all of the same number
-     * @param configs settings of the topic
+     * @param replicas the brokers of each partition, preferred leader first and equally many for all
+     * @param configs the topic's settings
      * @return the topic as it was created
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_REPLICA_ASSIGNMENT}, {@code TOPIC_EXISTS} and others
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_REPLICA_ASSIGNMENT}, {@code TOPIC_EXISTS} and others
      */
     public Metadata.Topic create(String name, List<List<BrokerId>> replicas, Map<String, String> configs) {
         return create(new CreateTopic(name, 0, 0, configs, false, replicas));
     }
 
-    /** All topics, internal ones too, by name. */
+    /** All topics, including internal ones, sorted by name. */
     public List<Metadata.Topic> list() {
         return caller.metadata(new Metadata(List.of(), true, false)).topics();
     }
@@ -74,16 +74,16 @@ public final class Topics {
     /**
      * Describes a topic.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_TOPIC} when there is none
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_TOPIC} if it does not exist
      */
     public Metadata.Topic describe(String name) {
         return caller.topic(name, false);
     }
 
     /**
-     * Deletes a topic and its data for good.
+     * Permanently deletes a topic and its data.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code UNKNOWN_TOPIC} when there is none
+     * @throws io.gokafka.api.request.RequestException with code {@code UNKNOWN_TOPIC} if it does not exist
      */
     public void delete(String name) {
         caller.ask(
@@ -94,10 +94,10 @@ public final class Topics {
     }
 
     /**
-     * Gives a topic more partitions; what is there stays where it is.
+     * Adds partitions to a topic. Existing records stay where they are.
      *
-     * @param total how many it shall have, more than now
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_PARTITIONS} when it has as many
+     * @param total the new partition count, which must exceed the current one
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_PARTITIONS} if the topic already has that many
      */
     public void addPartitions(String name, int total) {
         caller.ask(
@@ -108,27 +108,29 @@ public final class Topics {
                         : Optional.empty());
     }
 
-    /** All settings of a topic, by name, with where their values come from. */
+    /** All of a topic's settings and the sources of their values, sorted by name. */
     public List<DescribeConfig.Entry> settings(String name) {
         return caller.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(name)))
                 .entries();
     }
 
     /**
-     * Changes settings of a topic; they take effect within seconds. All changes are made, or none.
+     * Changes a topic's settings atomically. They take effect within seconds.
      *
-     * @throws io.gokafka.api.request.RequestException of code {@code INVALID_CONFIG} and others
+     * @throws io.gokafka.api.request.RequestException with code {@code INVALID_CONFIG} and others
      */
     public void alterSettings(String name, List<AlterTopicConfig.Change> changes) {
         caller.ask(new AlterTopicConfig(name, changes, false, false));
     }
 
-    /** Finds an offset of a partition: the first, the one after the last, or that of a time. */
+    /** Looks up a partition's earliest or latest offset, or the offset for a time. */
     public long offset(TopicPartition partition, ListOffsets.Query query) {
         return offset(partition, query, Isolation.READ_UNCOMMITTED);
     }
 
-    /** The same for readers with an isolation: for {@code READ_COMMITTED}, the latest offset is where the oldest open transaction begins. */
+    /**
+     * Looks up an offset at an isolation level. With {@code READ_COMMITTED}, the latest offset is the start of the oldest open transaction.
+     */
     public long offset(TopicPartition partition, ListOffsets.Query query, Isolation isolation) {
         ListOffsets request =
                 new ListOffsets(partition.topic(), partition.partition(), query, Fetch.ANY_TERM, isolation);
@@ -136,7 +138,7 @@ public final class Topics {
     }
 
     private Metadata.Topic create(CreateTopic request) {
-        // After an attempt without an answer, "it exists" means that the attempt has created it.
+        // After a lost response, "already exists" means that the first attempt created it.
         return caller.ask(
                         request,
                         failure -> failure.code() == ErrorCode.TOPIC_EXISTS

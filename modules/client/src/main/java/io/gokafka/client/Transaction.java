@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A transaction of a {@link TransactionalProducer}; see there for failures and threading. Closing one that was not committed aborts it.
+ * A transaction of a {@link TransactionalProducer}, whose documentation covers failures and threading. Closing an uncommitted transaction
+ * aborts it.
  *
  * {@snippet :
  * void transfer(TransactionalProducer producer, String from, String to) {
@@ -20,47 +21,48 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Transaction extends AutoCloseable {
     /**
-     * Sends a record, as {@link Producer#send} does. Its future need not be waited for: {@link #commit} does, and fails if the record could not be
-     * written.
+     * Sends a record, like {@link Producer#send}. There is no need to wait for the future, because {@link #commit} does so and fails if the
+     * record could not be written.
      *
-     * @return where the record is. It takes effect when the transaction is committed, not yet when this completes
-     * @throws IllegalStateException when the transaction has ended
+     * @return the record's position; the record takes effect only when the transaction commits
+     * @throws IllegalStateException if the transaction has ended
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord record);
 
     /**
-     * Commits offsets of a group with the transaction. Offsets of the consumer that it was begun with are committed without this.
+     * Commits a group's offsets as part of the transaction. This is not needed for the consumer that was passed to {@code begin}.
      *
-     * @param group a group without members, as one has whose consumers are assigned their partitions
-     * @param offsets the next offset to read, 0 or more, by partition
-     * @throws IllegalStateException when the transaction has ended
-     * @throws io.gokafka.api.request.RequestException when they are refused: the transaction cannot be committed any more
-     * @throws OperationTimeoutException when the group's coordinator could not be reached: the transaction cannot be committed any more
+     * @param group a group without members, such as one whose consumers use manual assignment
+     * @param offsets the next offset to read in each partition, 0 or more
+     * @throws IllegalStateException if the transaction has ended
+     * @throws io.gokafka.api.request.RequestException if the offsets are rejected, after which the transaction cannot be committed
+     * @throws OperationTimeoutException if the group's coordinator could not be reached, after which the transaction cannot be committed
      */
     void commitOffsets(String group, Map<TopicPartition, Long> offsets);
 
-    /** The same for offsets with metadata. The client's transactions support this; the default throws {@link UnsupportedOperationException}. */
+    /** Like {@link #commitOffsets}, for offsets with metadata. */
     default void commitOffsetsWithMetadata(String group, Map<TopicPartition, CommittedOffset> offsets) {
         throw new UnsupportedOperationException("this transaction does not support committing offsets with metadata");
     }
 
     /**
-     * Waits until all records are written, and has the transaction take effect; durable when it returns. Readers of committed records get them
-     * shortly afterwards.
+     * Waits for all records to be written, and commits the transaction. The commit is durable when this returns, and read-committed
+     * consumers see the records shortly afterward.
      *
-     * @throws TransactionAbortedException when a record or offset could not be written, or the transaction was open for too long: nothing of it takes
-     *     effect
-     * @throws ProducerFencedException when a newer instance has taken over: nothing of it takes effect, unless an earlier answer was lost
-     * @throws OperationTimeoutException when it is unknown whether it takes effect. Call this again to find out; {@link #close} goes on without knowing
-     * @throws IllegalStateException when the transaction has ended
+     * @throws TransactionAbortedException if a record or offset could not be written or the transaction timed out, so that it has no effect
+     * @throws ProducerFencedException if a newer instance has taken over. The transaction has no effect, unless an earlier response was
+     *     lost
+     * @throws OperationTimeoutException if the outcome is unknown. Call this again to find out, or {@link #close} to move on without
+     *     knowing
+     * @throws IllegalStateException if the transaction has ended
      */
     void commit();
 
     /**
-     * Gives the transaction up: nothing of it takes effect, and what was not sent yet is not. It does not fail: brokers that cannot be reached hear of
-     * it later, or abort by themselves when the transaction's time is over.
+     * Aborts the transaction, discarding any unsent records. This succeeds even if brokers are unreachable, since they either learn of it
+     * later or abort the transaction when it times out.
      *
-     * @throws IllegalStateException when the transaction has ended
+     * @throws IllegalStateException if the transaction has ended
      */
     void abort();
 

@@ -3,7 +3,8 @@ package io.gokafka.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction could not be committed, and was aborted: nothing of it takes effect. It can be repeated. The message, and the cause, say why.
+ * Thrown when a transaction could not be committed and was aborted instead. It had no effect, and can be retried. The message and the cause
+ * say why.
  *
  * {@snippet :
  * boolean paid(TransactionalProducer producer, ProducerRecord payment) {
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionAbortedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates one with the reason, and what it follows from. */
+    /** Creates an exception with the reason and the underlying failure. */
     public TransactionAbortedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -4,17 +4,17 @@ import io.gokafka.api.request.Acks;
 import java.time.Duration;
 
 /**
- * Who a transactional producer is, and how it sends. Immutable.
+ * A transactional producer's identity and settings. Immutable.
  *
  * {@snippet :
  * TransactionConfig config = TransactionConfig.of("billing-1").withTimeout(Duration.ofSeconds(10));
  * }
  *
- * @param transactionalId the name that the producer keeps over restarts; each of several instances that run side by side has its own, as a
- *     new instance takes over from the last one of the name. Not empty
- * @param timeout after how long brokers abort a transaction that is open, more than 0; they have a limit, 15 minutes unless configured
- *     otherwise. Until then a crashed producer holds up readers of committed records, unless it comes back before
- * @param producer how records are sent; they always wait for all replicas. No record is tried for longer than the transaction may be open
+ * @param transactionalId a nonempty name that the producer keeps across restarts. Concurrent instances each need their own, because a new
+ *     instance fences the previous one with the same ID
+ * @param timeout how long a transaction may stay open before the brokers abort it, greater than 0 and at most the brokers' limit (15
+ *     minutes by default). A crashed producer blocks read-committed consumers for this long, unless it restarts sooner
+ * @param producer how records are sent. They always use {@code acks=all}, and are never retried for longer than the transaction timeout
  */
 public record TransactionConfig(String transactionalId, Duration timeout, ProducerConfig producer) {
     public TransactionConfig {
@@ -23,17 +23,17 @@ public record TransactionConfig(String transactionalId, Duration timeout, Produc
         Require.that(producer.acks() == Acks.ALL, "a transactional producer must use Acks.ALL, not " + producer.acks());
     }
 
-    /** A minute, and {@link ProducerConfig#defaults()}. */
+    /** A configuration with a timeout of one minute and {@link ProducerConfig#defaults()}. */
     public static TransactionConfig of(String transactionalId) {
         return new TransactionConfig(transactionalId, Duration.ofMinutes(1), ProducerConfig.defaults());
     }
 
-    /** With another time that a transaction may be open. */
+    /** A copy with a different transaction timeout. */
     public TransactionConfig withTimeout(Duration time) {
         return new TransactionConfig(transactionalId, time, producer);
     }
 
-    /** With another way to send records. */
+    /** A copy with different producer settings. */
     public TransactionConfig withProducer(ProducerConfig config) {
         return new TransactionConfig(transactionalId, timeout, config);
     }

@@ -1,24 +1,25 @@
 package io.gokafka.client;
 
 /**
- * Writes records in transactions: all that one has written takes effect together, in all partitions, or none of it does. So do the offsets of
- * what was read for it: each record that a consumer reads is processed exactly once, as far as its results are records.
+ * Writes records in transactions, each of which takes effect atomically across all partitions. A transaction can include the offsets of the
+ * records that were consumed for it, so each input record is processed exactly once, as long as the results are records too.
  *
- * <p><b>Reading and writing.</b> Pass the consumer to {@link #begin(Consumer)}, after a poll, and end the transaction before the next one. It commits the
- * consumer's offsets; when it does not come to that, the consumer goes back, and the next poll returns the records again. The consumer has a group and does
- * not commit by itself. Let it read committed records only, if its input is written in transactions, too.
+ * <p><b>Consuming and producing.</b> After a poll, pass the consumer to {@link #begin(Consumer)}, and end the transaction before the next
+ * poll. The transaction commits the consumer's offsets; if it does not commit, the consumer rewinds and the next poll returns the same
+ * records. The consumer must have a group and auto-commit disabled. If its input is also written in transactions, make it read committed
+ * records only.
  *
- * <p><b>Failures.</b> Each ends the transaction, and tells what to do:
+ * <p><b>Failures.</b> Each of these ends the transaction:
  *
  * <ul>
- *   <li>{@link TransactionAbortedException}: nothing of it takes effect. Go on, with the next poll, or repeat what was done.
- *   <li>{@link ProducerFencedException}: a newer instance has taken over, and does the work from now on. Close this one.
- *   <li>{@link OperationTimeoutException} of {@link Transaction#commit()}: it may have taken effect. Commit again to find out; or go on, if all that
- *       counts is what the consumer reads, which is told where to go on.
+ *   <li>{@link TransactionAbortedException}: the transaction had no effect. Continue with the next poll, or repeat the work.
+ *   <li>{@link ProducerFencedException}: a newer instance has taken over the work, so close this one.
+ *   <li>{@link OperationTimeoutException} from {@link Transaction#commit()}: the transaction may have taken effect. Commit again to find
+ *       out or, if the consumer is the only input, just continue, since it resumes from the group's committed offsets.
  * </ul>
  *
- * <p><b>Threading.</b> One transaction at a time. Each is for one thread, that of the consumer if there is one; only
- * {@link Transaction#send} may be called by several.
+ * <p><b>Threading.</b> One transaction at a time. Each is confined to one thread, the consumer's if there is one, except that {@link
+ * Transaction#send} is thread-safe.
  *
  * {@snippet :
  * void bill(GokafkaClient client) {
@@ -47,24 +48,25 @@ package io.gokafka.client;
  */
 public interface TransactionalProducer extends AutoCloseable {
     /**
-     * Begins a transaction that only writes. Brokers hear of it with its first record.
+     * Begins a write-only transaction. The brokers learn of it with its first record.
      *
-     * @throws IllegalStateException when the last one is still open, or the producer is closed
-     * @throws ProducerFencedException when a newer instance has taken over
-     * @throws OperationTimeoutException when the coordinator could not be reached, or still ends the last transaction; begin again
+     * @throws IllegalStateException if the previous transaction is still open, or the producer is closed
+     * @throws ProducerFencedException if a newer instance has taken over
+     * @throws OperationTimeoutException if the coordinator could not be reached or is still completing the previous transaction; call this
+     *     again
      */
     Transaction begin();
 
     /**
-     * Begins a transaction that processes what the consumer's polls have returned since the last one. If they have returned nothing, and nothing is sent,
-     * brokers are not asked.
+     * Begins a transaction that processes what the consumer has polled since the previous one. If it has polled nothing and nothing is
+     * sent, no broker is contacted.
      *
-     * @param consumer a consumer of the same client, with a group, that does not commit by itself. It also goes back when this fails
-     * @throws IllegalStateException also when the consumer has no group, or commits by itself
+     * @param consumer a consumer from the same client, with a group and without auto-commit. It also rewinds if this call fails
+     * @throws IllegalStateException also if the consumer has no group, or uses auto-commit
      */
     Transaction begin(Consumer consumer);
 
-    /** Aborts the transaction that is open, if one is, and ends. Further calls do nothing. */
+    /** Aborts any open transaction and closes the producer. Further calls do nothing. */
     @Override
     void close();
 }

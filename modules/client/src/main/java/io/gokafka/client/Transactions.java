@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Administration of transactions; to write in some, use {@link GokafkaClient#transactionalProducer}.
+ * Manages transactions. To write in one, use {@link GokafkaClient#transactionalProducer}.
  *
- * <p><b>Failures and threading</b> as {@link GokafkaClient} says.
+ * <p><b>Failures and threading</b> are as described in {@link GokafkaClient}.
  *
  * {@snippet :
  * void show(GokafkaClient client) {
@@ -34,7 +34,10 @@ public final class Transactions {
         this.caller = caller;
     }
 
-    /** The transactional producers and what their last transactions are doing, by name: every reachable broker is asked for its own. */
+    /**
+     * The transactional producers and the states of their last transactions, sorted by ID. Every reachable broker is asked for those that
+     * it coordinates.
+     */
     public List<ListTransactions.Transaction> list() {
         return caller.everyBroker(new ListTransactions()).stream()
                 .flatMap(result -> result.transactions().stream())
@@ -48,22 +51,21 @@ public final class Transactions {
     /**
      * Describes a transactional producer and its last transaction.
      *
-     * @throws RequestException of code {@code UNKNOWN_TRANSACTIONAL_ID} when there is none
+     * @throws RequestException with code {@code UNKNOWN_TRANSACTIONAL_ID} if it does not exist
      */
     public DescribeTransaction.Result describe(String transactionalId) {
         return caller.ask(new DescribeTransaction(transactionalId));
     }
 
     /**
-     * Aborts the open transaction of a producer, if there is one, and refuses the producer from then on, as if a newer instance had taken over. What
-     * it has written in the transaction does not take effect.
+     * Aborts a producer's open transaction, if any, and fences the producer as if a newer instance had taken over.
      *
      * @return whether a transaction was open
-     * @throws RequestException of code {@code UNKNOWN_TRANSACTIONAL_ID} when there is no such producer
+     * @throws RequestException with code {@code UNKNOWN_TRANSACTIONAL_ID} if there is no such producer
      */
     public boolean abort(String transactionalId) {
         DescribeTransaction.Result producer =
-                describe(transactionalId); // fails if there is none, where InitProducer would make one
+                describe(transactionalId); // fails for an unknown ID, which InitProducer would create
         InitProducer takeOver = new InitProducer(
                 Optional.of(new InitProducer.Transactional(transactionalId, producer.timeout(), Optional.empty())));
         caller.ask(takeOver);
@@ -71,11 +73,11 @@ public final class Transactions {
     }
 
     /**
-     * Aborts a transaction in one partition only. Use it for a transaction that hangs: it is open, and no coordinator knows it. If a coordinator
-     * does know it, the other partitions may still be committed.
+     * Aborts a transaction in a single partition. Use this for a hanging transaction, which is open but unknown to every coordinator. If a
+     * coordinator does know it, it may still commit in the other partitions.
      *
-     * @param start the offset at which the transaction begins in the partition
-     * @throws RequestException of code {@code INVALID_TRANSACTION_STATE} when no transaction that is open begins there
+     * @param start the transaction's first offset in the partition
+     * @throws RequestException with code {@code INVALID_TRANSACTION_STATE} if no open transaction starts there
      */
     public void abort(TopicPartition partition, long start) {
         DescribeProducers ask = new DescribeProducers(partition.topic(), partition.partition());

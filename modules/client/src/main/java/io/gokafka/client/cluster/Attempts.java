@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The attempts of one operation: decides whether there is another one, and keeps what is needed to tell why not. */
+/** Tracks the attempts of one operation, decides whether to retry, and remembers enough to explain a final failure. */
 final class Attempts {
-    /** Brokers learn of a new topic one after the other; a name that is not known by then is a mistake. */
+    /** Brokers learn of a new topic at different times. A topic that is still unknown after this long does not exist. */
     private static final long UNKNOWN_TOPIC_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String what;
@@ -27,24 +27,24 @@ final class Attempts {
         this.backoff = backoff;
     }
 
-    /** Whether one of the attempts may have been carried out though it failed. */
+    /** Whether a failed attempt may nevertheless have taken effect. */
     boolean uncertain() {
         return uncertain;
     }
 
-    /** Time for the next attempt. */
+    /** The timeout for the next attempt. */
     Duration next(Duration atMost) {
         return deadline.remaining(atMost);
     }
 
     /**
-     * Notes a failure; throws it, or that the time is up, when there shall be no further attempt.
+     * Records a failure. If there will be no retry, throws it or a timeout.
      *
-     * @param where null if the attempt found no broker to ask
+     * @param where null if the attempt found no broker to contact
      */
     void failed(@Nullable String where, RequestException failure) {
         failures++;
-        // Who cannot be reached has done nothing: the transport says so otherwise (INDETERMINATE).
+        // An unreachable broker has done nothing; otherwise the transport would report INDETERMINATE.
         uncertain |= failure.code() != ErrorCode.UNAVAILABLE && Outcomes.mayHaveHappened(failure.code());
         if (!failure.code().isRetriable() || isUnknownForLong(failure.code())) {
             throw failure;
@@ -58,7 +58,7 @@ final class Attempts {
     /**
      * Pauses before the next attempt.
      *
-     * @param choices how many brokers can be tried in turn without a pause, 1 or more
+     * @param choices how many brokers can be tried in a row without a pause, 1 or more
      */
     void pause(int choices) {
         if (failures >= choices) {
@@ -86,7 +86,7 @@ final class Attempts {
                 last);
     }
 
-    /** The last attempt has what time was left: when it was cut off, the one before it knows why there was no success. */
+    /** The last attempt gets only the remaining time. If that cut it short, the attempt before it has the real reason for the failure. */
     private String before(RequestException last) {
         return last.code() == ErrorCode.TIMEOUT && !told.isEmpty() ? "; previous error: " + told : "";
     }

@@ -4,24 +4,23 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to pause after a failure: twice as long after each, up to a limit, with jitter so that many clients do not come
- * back at the same moment.
+ * Exponential backoff up to a limit, with jitter so that clients do not all retry at the same moment.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 public final class Backoff {
     private final long min;
     private final long max;
     private final RandomGenerator random;
 
-    /** Pauses between two bounds. */
+    /** Creates a backoff between two bounds. */
     public Backoff(Duration min, Duration max, RandomGenerator random) {
         this.min = Deadline.nanosOf(min);
         this.max = Deadline.nanosOf(max);
         this.random = random;
     }
 
-    /** Nanoseconds to pause after so many failures in a row, 1 or more: half of the full pause to all of it. */
+    /** The nanoseconds to pause after this many consecutive failures (1 or more), between half and all of the full backoff. */
     public long nanosAfter(int failures) {
         int doublings = Math.clamp(failures - 1L, 0, 30);
         long full = min > max >> doublings ? max : min << doublings;

@@ -9,11 +9,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Waiting that an interrupt ends: with {@link CancellationException}, and the thread's interrupt flag set. */
+/** Blocking operations that respond to an interrupt by throwing {@link CancellationException} with the interrupt flag set. */
 public final class Blocking {
     private Blocking() {}
 
-    /** The answer, or the failure as {@link RequestException}. The future must be bounded in time by itself. */
+    /** Returns the future's result, or throws its failure as a {@link RequestException}. The future must have its own timeout. */
     public static <R> R await(CompletableFuture<R> future, String what) {
         try {
             return future.get();
@@ -24,7 +24,7 @@ public final class Blocking {
         }
     }
 
-    /** Pauses. */
+    /** Sleeps. */
     public static void pause(long nanos, String what) {
         try {
             TimeUnit.NANOSECONDS.sleep(nanos);
@@ -33,13 +33,13 @@ public final class Blocking {
         }
     }
 
-    /** What to throw after an {@link InterruptedException}; sets the flag again. */
+    /** Restores the interrupt flag, and returns the exception to throw for an {@link InterruptedException}. */
     public static CancellationException interrupted(String what) {
         Thread.currentThread().interrupt();
         return new CancellationException("interrupted while waiting for " + what);
     }
 
-    /** A failure of a future as what it should have been. */
+    /** Unwraps a future's failure into a {@link RequestException}. */
     public static RequestException asRequestException(Throwable failure) {
         @Nullable Throwable cause = failure;
         while (cause instanceof CompletionException || cause instanceof ExecutionException) {

@@ -23,10 +23,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Sends a request to the broker that answers it, and retries until an attempt succeeds or the time is up.
+ * Routes a request to the right broker, and retries until it succeeds or times out.
  *
- * <p><b>Failures.</b> Each method throws {@link RequestException}, or
- * {@link io.gokafka.client.OperationTimeoutException}. <b>Threading.</b> Safe for use by several threads.
+ * <p><b>Failures.</b> Each method throws {@link RequestException}, or {@link io.gokafka.client.OperationTimeoutException}.
+ *
+ * <p><b>Threading.</b> Thread-safe.
  */
 public final class Caller {
     private final Cluster cluster;
@@ -35,7 +36,7 @@ public final class Caller {
     private final Coordinators coordinators;
     private final Coordinators transactions;
 
-    /** A caller of a cluster. */
+    /** Creates a caller for a cluster. */
     public Caller(Cluster cluster, ClientConfig config, Backoff backoff) {
         this.cluster = cluster;
         this.config = config;
@@ -52,14 +53,14 @@ public final class Caller {
     /**
      * Sends a request to its destination.
      *
-     * @param done the answer that a failure amounts to after an earlier attempt that may have been carried out
+     * @param done maps a failure to the response that it implies if an earlier attempt may have taken effect
      */
     public <R extends Response> R ask(Request<R> request, Function<Failure, Optional<R>> done) {
         Route route = route(request);
         return retry(request, route, operation(), config.requestTimeout(), done);
     }
 
-    /** The same for a request that the broker may work on for long: one attempt may take all of the operation's time. */
+    /** Sends a long-running request, for which one attempt may use the whole operation timeout. */
     public <R extends Response> R askWithLongTimeout(Request<R> request, Function<Failure, Optional<R>> done) {
         Route route = route(request);
         return retry(request, route, operation(), config.operationTimeout(), done);
@@ -71,9 +72,9 @@ public final class Caller {
     }
 
     /**
-     * Sends a request whose repetition gets another answer than its first execution.
+     * Sends a request whose retry gets a different response than its first execution.
      *
-     * @param ifRepeated corrects the answer after an earlier attempt that may have been carried out
+     * @param ifRepeated corrects the response if an earlier attempt may have taken effect
      */
     public <R extends Response> R askNonIdempotent(Request<R> request, UnaryOperator<R> ifRepeated) {
         return retry(request, route(request), operation(), config.requestTimeout(), _ -> Optional.empty(), ifRepeated);
@@ -90,12 +91,12 @@ public final class Caller {
         }
     }
 
-    /** Asks a certain broker, once. */
+    /** Sends a request to a specific broker, without retrying. */
     public <R extends Response> R broker(BrokerId id, Request<R> request) {
         return cluster.connections().call(address(id), request, config.requestTimeout());
     }
 
-    /** Asks all brokers that are alive, side by side. */
+    /** Sends a request to all live brokers in parallel. */
     public <R extends Response> List<R> everyBroker(Request<R> request) {
         return repeat(request.getClass().getSimpleName(), operation(), () -> {
             List<BrokerInfo> brokers =
@@ -110,7 +111,7 @@ public final class Caller {
         });
     }
 
-    /** Asks the brokers that are alive once, side by side: the answers of those that give one in time. */
+    /** Sends a request once to all live brokers in parallel, and returns the responses that arrive in time. */
     public <R extends Response> List<R> whoeverAnswers(Request<R> request, Duration atMost) {
         List<CompletableFuture<Optional<R>>> answers =
                 metadata(new Metadata(List.of(), false, false)).brokers().stream()
@@ -124,7 +125,9 @@ public final class Caller {
                 .toList();
     }
 
-    /** Asks the brokers that have answered before once, side by side: the answers that come in time, by address. */
+    /**
+     * Sends a request once, in parallel, to the brokers that have responded before. Returns the responses that arrive in time, by address.
+     */
     public <R extends Response> Map<HostPort, R> whoeverHasAnswered(Request<R> request, Duration atMost) {
         Map<HostPort, CompletableFuture<R>> asked = new HashMap<>();
         cluster.connections()
@@ -137,15 +140,15 @@ public final class Caller {
         return answers;
     }
 
-    /** Asks for metadata, of several brokers if need be. */
+    /** Requests metadata, from several brokers if necessary. */
     public Metadata.Result metadata(Metadata request) {
         return repeat("Metadata", operation(), () -> cluster.ask(request));
     }
 
     /**
-     * Asks for one topic.
+     * Requests one topic's metadata.
      *
-     * @throws RequestException of code {@code UNKNOWN_TOPIC} when no broker has told of it for a second
+     * @throws RequestException with code {@code UNKNOWN_TOPIC} if no broker reports it within a second
      */
     public Metadata.Topic topic(String name, boolean create) {
         Metadata request = new Metadata(List.of(name), false, create);
@@ -230,7 +233,7 @@ public final class Caller {
                     return answer.get();
                 }
                 if (e.code() == ErrorCode.UNSUPPORTED && route.hasAnother()) {
-                    continue; // the next one may be of a newer version, or this the port of another program
+                    continue; // the next broker may run a newer version, or this address may be another program's port
                 }
                 attempts.failed(where, e);
                 route.failed(e.failure());

@@ -22,14 +22,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as this client sees it: its brokers, and who leads which partition.
+ * The cluster as this client sees it: its brokers, and each partition's leader.
  *
- * <p><b>Threading.</b> Safe for use by several threads. One refresh runs at a time; those who want one share it.
+ * <p><b>Threading.</b> Thread-safe. Only one refresh runs at a time, and concurrent callers share it.
  */
 public final class Cluster {
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** Longer than a refresh takes while a broker is alive; those who wait have a retry loop around it. */
+    /** Longer than a refresh takes while any broker is alive. Callers wait inside a retry loop. */
     private static final Duration REFRESH_WAIT = Duration.ofSeconds(1);
 
     private final Connections connections;
@@ -44,7 +44,7 @@ public final class Cluster {
     private @Nullable CompletableFuture<Boolean> refresh;
     private long refreshedAt;
 
-    /** A cluster of which nothing is known but where to ask. */
+    /** Creates a view that knows only the bootstrap servers. */
     public Cluster(Connections connections, ClientConfig config, String endpoint, Backoff backoff) {
         this.connections = connections;
         this.bootstrap = config.bootstrapServers();
@@ -60,12 +60,12 @@ public final class Cluster {
         return connections;
     }
 
-    /** The name of the addresses that can be connected to, in a broker's description. */
+    /** The name of the endpoint to connect to in a broker's description. */
     public String endpoint() {
         return endpoint;
     }
 
-    /** Where to ask, in this order: another first one each time, those that failed lately last. Never empty. */
+    /** The addresses to try, in order. The first one rotates, and those that failed recently come last. Never empty. */
     public List<HostPort> addresses() {
         Set<HostPort> all = new LinkedHashSet<>(bootstrap);
         all.addAll(cache.addresses());
@@ -79,14 +79,14 @@ public final class Cluster {
         return order;
     }
 
-    /** What is known of a topic without asking; when that is old, brokers are asked in the background. */
+    /** A topic's cached metadata. If it is stale, this starts a background refresh. */
     public Optional<TopicView> known(String topic) {
         Optional<TopicView> view = cache.topic(topic);
         view.filter(v -> System.nanoTime() - v.loadedAt() > MAX_AGE_NANOS).ifPresent(_ -> refreshInBackground());
         return view;
     }
 
-    /** Who leads a partition, as far as is known without asking; the next refresh asks for it. */
+    /** A partition's cached leader. The next refresh includes its topic. */
     public Optional<Leader> leader(TopicPartition partition) {
         Optional<TopicView> view = known(partition.topic());
         if (view.isEmpty()) {
@@ -96,8 +96,8 @@ public final class Cluster {
     }
 
     /**
-     * A broker that keeps a partition, as far as is known without asking: another one for the next {@code turn}. Those that failed
-     * lately are left out; when that leaves nobody, it is the leader.
+     * One of a partition's cached replicas, which varies with {@code turn}. Replicas that failed recently are skipped, and if none remain,
+     * this is the leader.
      */
     public Optional<HostPort> replica(TopicPartition partition, int turn) {
         List<HostPort> able = known(partition.topic()).stream()
@@ -109,16 +109,16 @@ public final class Cluster {
                 : Optional.of(able.get(Math.floorMod(turn, able.size())));
     }
 
-    /** Learns from a request that a supposed leader did not carry out. */
+    /** Updates the cache after a request to a supposed leader has failed. */
     public void failed(TopicPartition partition, Leader asked, Failure failure) {
         cache.doubt(partition, asked);
         failure.leader().ifPresent(leader -> cache.hint(partition, leader));
     }
 
     /**
-     * Asks brokers, the first one that answers.
+     * Requests metadata from the first broker that responds.
      *
-     * @throws RequestException when none does
+     * @throws RequestException if none does
      */
     public Metadata.Result ask(Metadata request) {
         Metadata.Result result = hedged.ask(request, addresses());
@@ -126,7 +126,7 @@ public final class Cluster {
         return result;
     }
 
-    /** Brings what is known of the topics in use up to date, or tries to for a second. */
+    /** Refreshes the metadata of the topics in use, waiting for up to a second. */
     public void refresh() {
         try {
             startRefresh().get(REFRESH_WAIT.toNanos(), TimeUnit.NANOSECONDS);
@@ -137,12 +137,12 @@ public final class Cluster {
         }
     }
 
-    /** As {@link #refresh}, without waiting. */
+    /** Like {@link #refresh}, without waiting. */
     public void refreshInBackground() {
-        CompletableFuture<Boolean> _ = startRefresh(); // who asks again sees what came of it
+        CompletableFuture<Boolean> _ = startRefresh(); // the next lookup sees the outcome
     }
 
-    /** The refresh that runs, or one that has just ended, or a new one; completes with whether a broker answered. */
+    /** Returns the running or just finished refresh, or starts a new one. It completes with whether a broker responded. */
     private CompletableFuture<Boolean> startRefresh() {
         synchronized (refreshLock) {
             if (refresh != null && (!refresh.isDone() || System.nanoTime() - refreshedAt < restNanos)) {
@@ -163,7 +163,7 @@ public final class Cluster {
             ask(new Metadata(List.copyOf(topics), false, false));
             answered = true;
         } catch (RequestException e) {
-            answered = false; // those who wait find nothing new
+            answered = false; // waiting callers just find nothing new
         } finally {
             synchronized (refreshLock) {
                 refreshedAt = System.nanoTime();

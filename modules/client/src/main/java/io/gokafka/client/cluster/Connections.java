@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport, with a time limit for every answer, and a memory of which addresses failed lately.
+ * Wraps the transport with a timeout for every request, and remembers which addresses failed recently.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 public final class Connections implements AutoCloseable {
-    /** For so long an address that failed is asked after the others. */
+    /** How long an address that failed is tried after the others. */
     private static final long SHUNNED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientTransport transport;
@@ -33,40 +33,43 @@ public final class Connections implements AutoCloseable {
     private final Map<HostPort, Long> failedAt = new ConcurrentHashMap<>();
     private final Set<HostPort> answered = ConcurrentHashMap.newKeySet();
 
-    /** Connections to addresses that the caller knows to be right. */
+    /** Creates connections for addresses that the caller knows to be correct. */
     public Connections(ClientTransport transport, String clientId) {
         this(transport, clientId, _ -> true);
     }
 
-    /** @param isConfigured false for an address that this client has only from a broker; an error then says that it is an advertised one */
+    /**
+     * @param isConfigured false for an address that this client only learned from a broker, so that errors can point out that it was
+     *     advertised
+     */
     public Connections(ClientTransport transport, String clientId, Predicate<HostPort> isConfigured) {
         this.isConfigured = isConfigured;
         this.transport = transport;
         this.context = new RequestContext(clientId, "");
     }
 
-    /** Submits a request; the future fails with {@link RequestException}, of code {@code TIMEOUT} when the time is up. */
+    /** Submits a request. The future fails with {@link RequestException}, whose code is {@code TIMEOUT} if the timeout expires. */
     public <R extends Response> CompletableFuture<R> send(HostPort address, Request<R> request, Duration timeout) {
         CompletableFuture<R> result = new CompletableFuture<>();
         CompletableFuture<R> submitted = submit(address, request);
         var _ = submitted.whenComplete((answer, failure) -> settle(address, result, answer, failure));
         return result.orTimeout(Deadline.nanosOf(timeout), TimeUnit.NANOSECONDS).exceptionallyCompose(failure -> {
-            submitted.cancel(true); // after a timeout the transport need not go on waiting
+            submitted.cancel(true); // after a timeout, the transport can stop waiting
             return CompletableFuture.failedFuture(named(address, timeout, failure));
         });
     }
 
-    /** Submits a request and waits for its answer. */
+    /** Submits a request and waits for its response. */
     public <R extends Response> R call(HostPort address, Request<R> request, Duration timeout) {
         return Blocking.await(send(address, request, timeout), "a response from " + address);
     }
 
-    /** The addresses that have answered a request. */
+    /** The addresses that have responded to a request. */
     Set<HostPort> answered() {
         return Set.copyOf(answered);
     }
 
-    /** Whether the address could not be reached, or did not answer in time, within the last second. */
+    /** Whether the address could not be reached, or timed out, within the last second. */
     boolean failedLately(HostPort address) {
         Long at = failedAt.get(address);
         return at != null && System.nanoTime() - at < SHUNNED_NANOS;
@@ -98,7 +101,7 @@ public final class Connections implements AutoCloseable {
         failedAt.remove(address);
         answered.add(address);
         if (!result.complete(answer)) {
-            release(answer); // came too late: nobody else will
+            release(answer); // it arrived too late, so no one else will close it
         }
     }
 
@@ -123,7 +126,7 @@ public final class Connections implements AutoCloseable {
                 : known;
     }
 
-    /** Whether this client has the address only from a broker, and has never reached it. */
+    /** Whether this client only learned the address from a broker, and has never reached it. */
     private boolean isOnlyAdvertised(HostPort address) {
         return !isConfigured.test(address) && !answered.contains(address);
     }

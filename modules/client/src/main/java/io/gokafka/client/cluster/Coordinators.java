@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which broker coordinates a group, or the transactions of a producer: asked for once and again when it was not the one.
+ * Caches the coordinators of groups or transactional IDs, and looks one up again when it turns out to be wrong.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class Coordinators {
     private final Cluster cluster;
@@ -24,7 +24,7 @@ final class Coordinators {
     private final Search search;
     private final Map<String, HostPort> known = new ConcurrentHashMap<>();
 
-    /** How to ask for the coordinator of a name. */
+    /** Looks up the coordinator for a name. */
     @FunctionalInterface
     private interface Search {
         BrokerInfo find(HedgedAsk ask, String name, List<HostPort> addresses);
@@ -36,7 +36,7 @@ final class Coordinators {
         this.ask = new HedgedAsk(cluster.connections(), timeout);
     }
 
-    /** Those of groups. */
+    /** The group coordinators. */
     static Coordinators ofGroups(Cluster cluster, Duration timeout) {
         return new Coordinators(
                 cluster,
@@ -45,7 +45,7 @@ final class Coordinators {
                         ask.ask(new FindCoordinator(group), addresses).coordinator());
     }
 
-    /** Those of transactions, by transactional id. */
+    /** The transaction coordinators, by transactional ID. */
     static Coordinators ofTransactions(Cluster cluster, Duration timeout) {
         return new Coordinators(
                 cluster,
@@ -54,7 +54,7 @@ final class Coordinators {
                         ask.ask(new FindTransactionCoordinator(id), addresses).coordinator());
     }
 
-    /** The coordinator's address; asks for it when it is not known. */
+    /** The coordinator's address, which is looked up if it is not cached. */
     HostPort find(String name) {
         HostPort address = known.get(name);
         if (address != null) {
@@ -68,7 +68,7 @@ final class Coordinators {
         return found;
     }
 
-    /** Forgets the coordinator when the failure says that it is another one, or not there. */
+    /** Forgets the coordinator if the failure shows that it has moved or is unreachable. */
     void failed(String name, Failure failure) {
         if (Outcomes.asksForAnother(failure.code())) {
             known.remove(name);

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one broker after the other the same question, the next one as soon as the one before has failed or is slow, and takes
- * the first answer: a dead broker costs a tenth of a second, not a timeout.
+ * Sends the same request to one broker after another, moving on as soon as one fails or is slow, and takes the first response. A dead
+ * broker therefore costs a tenth of a second rather than a timeout.
  */
 final class HedgedAsk {
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -33,16 +33,16 @@ final class HedgedAsk {
             HostPort address, @Nullable R result, @Nullable RequestException failure) {}
 
     /**
-     * The first answer.
+     * Returns the first response.
      *
-     * @throws RequestException of code {@code UNAVAILABLE}, which tells of each broker, when none answered; of another when a
-     *     broker refused the request for good
+     * @throws RequestException with code {@code UNAVAILABLE} and each broker's failure if none responded, or with another code if a broker
+     *     returned a non-retriable error
      */
     <R extends Response> R ask(Request<R> request, List<HostPort> addresses) {
         BlockingQueue<Answer<R>> answers = new LinkedBlockingQueue<>();
         List<String> failures = new ArrayList<>();
         List<RequestException> otherProtocols = new ArrayList<>();
-        Deadline deadline = Deadline.in(timeout.plusSeconds(1)); // each attempt ends by itself before
+        Deadline deadline = Deadline.in(timeout.plusSeconds(1)); // each attempt has its own, earlier timeout
         for (int asked = 0; failures.size() < addresses.size() && !deadline.passed(); ) {
             if (asked < addresses.size()) {
                 submit(request, addresses.get(asked++), answers);
@@ -70,7 +70,7 @@ final class HedgedAsk {
     }
 
     private <R extends Response> void submit(Request<R> request, HostPort address, BlockingQueue<Answer<R>> answers) {
-        // On a thread of its own, because connecting may block.
+        // Uses a separate thread, because connecting may block.
         Thread.startVirtualThread(() -> {
             CompletableFuture<R> future = connections.send(address, request, timeout);
             var _ = future.whenComplete((result, failure) -> answers.add(

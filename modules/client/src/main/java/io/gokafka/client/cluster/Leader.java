@@ -3,14 +3,14 @@ package io.gokafka.client.cluster;
 import io.gokafka.api.HostPort;
 
 /**
- * Whom to ask about a partition.
+ * A partition's leader.
  *
  * @param address the leader's address
- * @param term its term; that of the leader before it when it is only known from a hint
- * @param hinted whether another broker named it in a failure, which is newer than metadata of the same term
+ * @param term its term or, if it is known only from a hint, its predecessor's
+ * @param hinted whether another broker named it in a failure, which is more recent than metadata with the same term
  */
 public record Leader(HostPort address, long term, boolean hinted) {
-    /** Whether this is another broker than that one, or the same one elected again. */
+    /** Whether this is a different broker, or the same one after a new election. */
     public boolean differsFrom(Leader other) {
         return !address.equals(other.address) || term > other.term;
     }

@@ -15,17 +15,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What brokers have told of the cluster, the newest of it: an answer never replaces a leader by one of an older term, as a
- * broker that is behind would have it.
+ * The latest cluster metadata from the brokers. A response never replaces a leader with one from an older term, which a lagging broker may
+ * report.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class MetadataCache {
     private final String endpoint;
     private final Map<String, TopicView> topics = new ConcurrentHashMap<>();
     private volatile List<HostPort> addresses = List.of();
 
-    /** A cache that knows brokers by their address for one transport. */
+    /** Creates a cache that uses the brokers' addresses for one transport. */
     MetadataCache(String endpoint) {
         this.endpoint = endpoint;
     }
@@ -35,17 +35,17 @@ final class MetadataCache {
         return addresses;
     }
 
-    /** What is known of a topic. */
+    /** A topic's cached metadata. */
     Optional<TopicView> topic(String name) {
         return Optional.ofNullable(topics.get(name));
     }
 
-    /** Names of the topics that are known. */
+    /** The names of the cached topics. */
     Set<String> topicNames() {
         return topics.keySet();
     }
 
-    /** Takes in an answer. */
+    /** Merges in a metadata response. */
     void merge(Metadata.Result result, long now) {
         List<HostPort> found = result.brokers().stream()
                 .flatMap(b -> b.endpoint(endpoint).stream())
@@ -60,7 +60,7 @@ final class MetadataCache {
         }
     }
 
-    /** A broker said who leads. */
+    /** Records a broker's hint about the leader. */
     void hint(TopicPartition partition, BrokerInfo leader) {
         leader.endpoint(endpoint)
                 .ifPresent(address -> replace(partition, old -> {
@@ -69,7 +69,7 @@ final class MetadataCache {
                 }));
     }
 
-    /** The leader has failed: metadata of its term counts again, whatever a hint said before. */
+    /** Records that the leader has failed, so that metadata with its term overrides any earlier hint again. */
     void doubt(TopicPartition partition, Leader failed) {
         replace(partition, old -> old.map(leader -> leader.equals(failed) ? leader.doubted() : leader));
     }

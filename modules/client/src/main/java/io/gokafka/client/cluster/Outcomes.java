@@ -2,11 +2,11 @@ package io.gokafka.client.cluster;
 
 import io.gokafka.api.request.ErrorCode;
 
-/** What a failure says of the effects of the request. */
+/** What an error code implies about a request's effects. */
 public final class Outcomes {
     private Outcomes() {}
 
-    /** Whether the request may have been carried out, or may yet be, though it failed. */
+    /** Whether the request may have taken effect despite failing, or still might. */
     public static boolean mayHaveHappened(ErrorCode code) {
         return switch (code) {
             case INDETERMINATE, NOT_ENOUGH_REPLICAS_AFTER_APPEND, TIMEOUT, UNAVAILABLE, STORAGE_ERROR, INTERNAL -> true;
@@ -14,7 +14,7 @@ public final class Outcomes {
         };
     }
 
-    /** Whether another broker may be the one to ask by now. */
+    /** Whether the request should perhaps go to a different broker now. */
     public static boolean asksForAnother(ErrorCode code) {
         return switch (code) {
             case OVERLOADED, CONCURRENT_TRANSACTIONS -> false;

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Which broker an attempt goes to, for one operation and one thread. */
+/** Chooses the broker for each attempt of one operation. Not thread-safe. */
 sealed interface Route {
-    /** The broker for the next attempt; fails when it cannot be found out now. */
+    /** The broker for the next attempt. Throws if it cannot be determined right now. */
     HostPort next();
 
-    /** Learns from the last attempt. */
+    /** Records the last attempt's failure. */
     void failed(Failure failure);
 
-    /** How many brokers can be tried in turn without a pause. */
+    /** How many brokers can be tried in a row without a pause. */
     default int choices() {
         return 1;
     }
 
-    /** Whether there is one among them that was not tried since all were. */
+    /** Whether any of those brokers has not been tried in the current round. */
     default boolean hasAnother() {
         return false;
     }
@@ -51,7 +51,7 @@ sealed interface Route {
 
         @Override
         public void failed(Failure failure) {
-            // The next one is asked anyway, but a new client knows only its bootstrap brokers.
+            // The next broker is tried anyway, but a new client knows only its bootstrap servers.
             if (failure.code() == ErrorCode.NO_LEADER && left.isEmpty()) {
                 cluster.refreshInBackground();
             }
@@ -68,7 +68,7 @@ sealed interface Route {
         }
     }
 
-    /** One certain broker, whose address is looked up for each attempt. */
+    /** A specific broker, whose address is looked up for each attempt. */
     record ToBroker(Supplier<HostPort> address) implements Route {
         @Override
         public HostPort next() {
@@ -77,7 +77,7 @@ sealed interface Route {
 
         @Override
         public void failed(Failure failure) {
-            // No other broker can answer.
+            // No other broker can handle the request.
         }
     }
 
@@ -129,7 +129,7 @@ sealed interface Route {
         }
     }
 
-    /** The coordinator of a group, or of transactions. */
+    /** A group or transaction coordinator. */
     final class ToCoordinator implements Route {
         private final Coordinators coordinators;
         private final String name;

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What is known of a topic. Immutable.
+ * A topic's cached metadata. Immutable.
  *
  * @param name its name
- * @param id tells it from an earlier topic of the name
- * @param leaders by partition; absent when unknown
- * @param replicas by partition: addresses of the brokers that keep it and can be reached, as metadata last told
- * @param maxBatchBytes the largest batch that the topic takes by its own settings; {@link Integer#MAX_VALUE} when it has the broker's
- * @param loadedAt when metadata last told of it, as {@link System#nanoTime}
+ * @param id distinguishes it from an earlier topic with the same name
+ * @param leaders by partition; empty if unknown
+ * @param replicas by partition, the addresses of the reachable replicas according to the latest metadata
+ * @param maxBatchBytes the topic's own limit on the batch size; {@link Integer#MAX_VALUE} if it uses the broker's
+ * @param loadedAt the {@link System#nanoTime} when metadata last included it
  */
 public record TopicView(
         String name,
@@ -28,7 +28,7 @@ public record TopicView(
         replicas = List.copyOf(replicas);
     }
 
-    /** How many partitions it has. */
+    /** The number of partitions. */
     public int partitions() {
         return leaders.size();
     }
@@ -38,7 +38,7 @@ public record TopicView(
         return partition >= 0 && partition < leaders.size() ? leaders.get(partition) : Optional.empty();
     }
 
-    /** The brokers that keep a partition and can be reached; empty when it does not exist. */
+    /** A partition's reachable replicas; empty if it does not exist. */
     public List<HostPort> replicas(int partition) {
         return partition >= 0 && partition < replicas.size() ? replicas.get(partition) : List.of();
     }

@@ -1,4 +1,4 @@
-/** How the client finds brokers and leaders, asks them, and asks again. Not for applications. */
+/** Discovers brokers and leaders, routes requests to them, and retries. Not for use by applications. */
 @NullMarked
 package io.gokafka.client.cluster;
 

@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The acknowledgements that wait to be sent to one broker, and how they form batches.
+ * Queues the acknowledgements for one broker, and groups them into batches.
  *
- * <p>A broker takes all acknowledgements of a partition or none. So one record whose lock has ended would cost all others their acknowledgements. A
- * refused batch is therefore sent again in smaller batches, until the refusal concerns one record.
+ * <p>A broker applies a partition's acknowledgements atomically, so one record with an expired lock would fail all the others. A rejected
+ * batch is therefore resent in smaller batches until the rejection is narrowed down to one record.
  *
- * <p>Threading: for one thread.
+ * <p>Not thread-safe.
  */
 final class AckQueue {
     private static final int LARGEST_BATCH = 4096;
 
-    /** Acknowledgements of one partition, in the order in which they were made. No offset occurs twice. */
+    /** Acknowledgements for one partition, in the order in which they were made. No offset occurs twice. */
     record Batch(TopicPartition partition, List<PendingAck> acks) {
-        /** As the protocol has them: ascending, and neighbours of one type joined. */
+        /** Converts to the protocol's form: ascending, with adjacent offsets of the same type merged. */
         PartitionAcknowledgements toRequest() {
             List<Acknowledgement> ranges = new ArrayList<>();
             for (PendingAck ack : acks.stream()
@@ -60,7 +60,7 @@ final class AckQueue {
         return lines.isEmpty();
     }
 
-    /** Takes one batch of each partition. */
+    /** Takes one batch from each partition. */
     List<Batch> take() {
         List<Batch> batches = new ArrayList<>();
         lines.forEach((partition, line) -> {
@@ -79,18 +79,18 @@ final class AckQueue {
         return batches;
     }
 
-    /** A batch had no effect, and is sent again. */
+    /** Requeues a batch that had no effect. */
     void putBack(Batch batch) {
         batch.acks().reversed().forEach(line(batch.partition()).acks::addFirst);
     }
 
-    /** A batch was refused because of some of its records. Its first half is sent next. */
+    /** Splits a batch that was rejected because of some of its records. Its first half is sent next. */
     void split(Batch batch) {
         putBack(batch);
         line(batch.partition()).batchSize = Math.ceilDiv(batch.acks().size(), 2);
     }
 
-    /** A batch was confirmed, so the next one may be larger. */
+    /** Records that a batch was confirmed, so the next one may be larger. */
     void confirmed(Batch batch) {
         Line line = lines.get(batch.partition());
         if (line != null) {

@@ -22,13 +22,13 @@ import java.util.function.Consumer;
  * One partition's part of a share fetch, decoded.
  *
  * @param records the acquired records
- * @param others acknowledgements of the acquired offsets that have no readable record
+ * @param others acknowledgements for the acquired offsets that have no readable record
  * @param failure why nothing was fetched, or why a batch cannot be read
  */
 record AcquiredRecords(
         TopicPartition partition, List<HeldRecord> records, List<PendingAck> others, Optional<Failure> failure) {
 
-    /** The offsets of an unreadable batch are released. So they become dead letters in the end, and are not skipped as gaps. */
+    /** The offsets of an unreadable batch are released, so that they eventually become dead letters instead of being skipped as gaps. */
     static AcquiredRecords decode(ShareFetch.PartitionResult result, Duration lock, Consumer<PendingAck> toBroker) {
         TopicPartition partition = new TopicPartition(
                 result.partition().topic(), result.partition().partition());
@@ -70,7 +70,7 @@ record AcquiredRecords(
         return counts;
     }
 
-    /** An unreadable batch adds to {@code faults}, and must not cost the batches behind it a delivery. */
+    /** An unreadable batch adds to {@code faults}, and must not cost the batches after it a delivery. */
     private static List<Record> recordsOf(
             RecordBatch batch, NavigableMap<Long, Integer> acquired, List<InvalidBatchException> faults) {
         try {

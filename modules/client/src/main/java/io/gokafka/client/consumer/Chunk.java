@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records that were read of one partition in one answer, decoded.
+ * One partition's decoded records from one fetch response.
  *
- * @param records in the order of their offsets
- * @param nextOffset the offset after them and after what was skipped
- * @param bytes what they took on the network
+ * @param records in offset order
+ * @param nextOffset the offset after them and after anything that was skipped
+ * @param bytes their size on the wire
  */
 record Chunk(List<Record> records, long nextOffset, int bytes) {
     /**
-     * Decodes batches; skips control batches, those of aborted transactions, and records before an offset.
+     * Decodes batches, skipping control batches, aborted transactions and records before an offset.
      *
-     * @throws InvalidBatchException when they are damaged
+     * @throws InvalidBatchException if they are corrupt
      */
     static Chunk decode(ByteBuffer batches, AbortedBatches aborted, long from) {
         List<Record> records = new ArrayList<>();

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When to commit what: on request, by itself every so often, and before partitions are given up.
+ * Decides what to commit and when: on request, periodically, and before partitions are revoked.
  *
- * <p>For the consumer's thread.
+ * <p>Confined to the consumer's thread.
  */
 final class Commits {
-    /** What nobody waits for in vain: a commit before partitions are given up, or at the end. */
+    /** The longest wait for a final commit, before partitions are revoked or the consumer closes. */
     private static final Duration MAX_LAST = Duration.ofSeconds(5);
 
     private final ConsumerConfig config;
@@ -58,7 +58,7 @@ final class Commits {
         }
     }
 
-    /** From now on commits are those of a member. */
+    /** Makes later commits use this member's identity. */
     void commitAs(Committer.MemberIdentity identity) {
         member = identity;
     }
@@ -68,7 +68,7 @@ final class Commits {
         return config.group().orElseThrow(() -> new IllegalStateException("the consumer has no group configured"));
     }
 
-    /** Commits what was read, and waits for it; in a topic that was deleted there is nothing to go on from. */
+    /** Commits the current positions and waits. Deleted topics are skipped, since there is nothing to resume in them. */
     void commit() {
         commitWhereThereIsTopic(reader.positions(), this::commit);
     }
@@ -101,7 +101,7 @@ final class Commits {
         return positions.keySet().removeIf(partition -> gone.contains(partition.topic()));
     }
 
-    /** Others than the coordinator are asked as well: it may be late to hear of a topic. */
+    /** Asks other brokers too, because the coordinator may be late to learn of a topic. */
     private boolean isGone(String topic) {
         try {
             caller.topic(topic, false);
@@ -111,7 +111,7 @@ final class Commits {
         }
     }
 
-    /** Commits, and waits for it. */
+    /** Commits the offsets and waits. */
     void commit(Map<TopicPartition, Long> offsets) {
         committer().commit(offsets, Deadline.in(operationTimeout));
         reader.settle(offsets);
@@ -125,8 +125,8 @@ final class Commits {
     }
 
     /**
-     * Commits by itself in the background, when it is time to. Who is no member does so even when nothing has changed: the coordinator
-     * forgets offsets that nobody seems to use.
+     * Auto-commits in the background if it is due. A consumer that is not a member does so even if nothing has changed, because the
+     * coordinator expires offsets that seem unused.
      */
     void now() {
         if (committer == null || !config.autoCommit() || !next.passed()) {
@@ -139,7 +139,7 @@ final class Commits {
         }
     }
 
-    /** Commits by itself, and waits for it some time, before partitions are given up. */
+    /** Auto-commits before partitions are revoked, waiting for a limited time. */
     void last() {
         if (committer == null || !config.autoCommit()) {
             return;
@@ -148,7 +148,7 @@ final class Commits {
         try {
             committer.commit(reader.positions(), Deadline.in(timeout));
         } catch (RequestException | OperationTimeoutException e) {
-            // Whoever reads on begins at the last commit that succeeded: at least once holds.
+            // The next reader starts at the last successful commit, so delivery is still at least once.
             return;
         }
     }

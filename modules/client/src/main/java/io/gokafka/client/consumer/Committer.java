@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Commits offsets of a group, one commit after the other.
+ * Commits a group's offsets, one commit at a time.
  *
- * <p>For the consumer's thread; commits in the background run on threads of their own.
+ * <p>Confined to the consumer's thread, although background commits run on their own threads.
  */
 final class Committer {
     private static final System.Logger LOG = System.getLogger(Committer.class.getName());
@@ -31,12 +31,12 @@ final class Committer {
     private long done;
     private volatile Map<TopicPartition, Long> last = Map.of();
 
-    /** As whom to commit. */
+    /** The identity with which to commit. */
     interface MemberIdentity {
-        /** The member of now; empty when the consumer is not a member. */
+        /** The current member; empty if the consumer is not a member. */
         Optional<CommitOffsets.Member> current();
 
-        /** The member after a heartbeat in progress has ended, if there is another epoch by then. */
+        /** Waits for any heartbeat in progress, and returns the member if its epoch has changed. */
         Optional<CommitOffsets.Member> next(CommitOffsets.Member refused);
     }
 
@@ -51,12 +51,12 @@ final class Committer {
         return last;
     }
 
-    /** Commits; throws as {@link Caller} does. What is of topics that exist is stored, though others were deleted. */
+    /** Commits, and throws like {@link Caller}. Offsets of existing topics are stored even if other topics were deleted. */
     void commit(Map<TopicPartition, Long> offsets, Deadline deadline) {
         commit(++asked, Map.copyOf(offsets), deadline);
     }
 
-    /** Commits in the background unless that is going on; a failure is left to the next time. */
+    /** Commits in the background unless a commit is already running. A failure is left for the next commit to make up. */
     void commitInBackground(Map<TopicPartition, Long> offsets, Deadline deadline) {
         if (offsets.isEmpty() || !inBackground.compareAndSet(false, true)) {
             return;
@@ -81,7 +81,7 @@ final class Committer {
         });
     }
 
-    /** Commits within a transaction: the offsets take effect with it. */
+    /** Commits offsets that take effect with a transaction. */
     void commitWithin(CommitOffsets.InTransaction transaction, Map<TopicPartition, Long> offsets, Deadline deadline) {
         send(Optional.of(transaction), asCommitted(offsets), deadline);
     }
@@ -96,9 +96,9 @@ final class Committer {
         order.lock();
         try {
             if (offsets.isEmpty() || number < done) {
-                return; // a later one has overtaken it: going back would undo that
+                return; // a later commit has overtaken this one, which would undo it
             }
-            done = number; // also when it fails: a part may be stored
+            done = number; // even if it fails, since some offsets may have been stored
             send(Optional.empty(), asCommitted(offsets), deadline);
             last = offsets;
         } finally {
@@ -114,7 +114,7 @@ final class Committer {
         try {
             store(new CommitOffsets(group, member, offsets, transaction), deadline);
         } catch (RequestException e) {
-            // The epoch may have moved on between the coordinator's answer to a heartbeat and our hearing of it.
+            // The coordinator may have bumped the epoch in a heartbeat response that has not arrived yet.
             boolean late = e.code() == ErrorCode.STALE_MEMBER_EPOCH || e.code() == ErrorCode.FENCED_MEMBER_EPOCH;
             Optional<CommitOffsets.Member> next = late ? member.flatMap(identity::next) : Optional.empty();
             if (next.isEmpty()) {
@@ -124,7 +124,10 @@ final class Committer {
         }
     }
 
-    /** What the coordinator leaves out is sent once more by itself: it may have yet to hear of a new topic, and is asked until it is sure. */
+    /**
+     * Offsets that the coordinator rejects are resent on their own, because it may not have learned of a new topic yet. They are retried
+     * until it is certain.
+     */
     private void store(CommitOffsets commit, Deadline deadline) {
         CommitOffsets.Result stored = caller.ask(commit, deadline);
         if (!stored.failures().isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The consumer: puts together reading, positions, commits and the group. */
+/** The consumer implementation, which ties together fetching, positions, commits and group membership. */
 public final class DefaultConsumer implements Consumer {
     private final ConsumerConfig config;
     private final ClientConfig client;
@@ -34,7 +34,7 @@ public final class DefaultConsumer implements Consumer {
     private boolean isAssigned;
     private boolean closed;
 
-    /** A consumer; what it needs is passed in, and {@code onClose} is told when it has ended. */
+    /** Creates a consumer that calls {@code onClose} once it is closed. */
     public DefaultConsumer(
             ConsumerConfig config,
             ClientConfig client,
@@ -182,9 +182,9 @@ public final class DefaultConsumer implements Consumer {
     }
 
     /**
-     * What was read since the last transaction, for one that begins.
+     * What was consumed since the last transaction, for the next one.
      *
-     * @throws IllegalStateException when the consumer has no group, or commits by itself
+     * @throws IllegalStateException if the consumer has no group, or uses auto-commit
      */
     public ReadInTransaction inTransaction() {
         ReadInTransaction[] read = new ReadInTransaction[1];
@@ -215,7 +215,7 @@ public final class DefaultConsumer implements Consumer {
         }
     }
 
-    /** An interrupt counts afterwards only: a thread that may not wait could not leave the group, which would keep the member. */
+    /** Defers any interrupt, because a thread that cannot wait could not leave the group, which would then keep the member. */
     private void end() {
         boolean interrupted = Thread.interrupted();
         try {

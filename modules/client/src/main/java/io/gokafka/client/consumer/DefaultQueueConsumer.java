@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The calls of an application, passed on to a {@link QueueLoop}. Threading: safe for use by several threads. */
+/** Forwards the application's calls to a {@link QueueLoop}. Thread-safe. */
 public final class DefaultQueueConsumer implements QueueConsumer {
     private static final System.Logger LOG = System.getLogger(DefaultQueueConsumer.class.getName());
 
@@ -81,7 +81,7 @@ public final class DefaultQueueConsumer implements QueueConsumer {
         } finally {
             heartbeats.receiveEnds();
         }
-        return outcome(result); // records that came at the last moment are held, so the caller must get them
+        return outcome(result); // records that arrived at the last moment are acquired, so the caller must get them
     }
 
     private static List<Delivery> outcome(CompletableFuture<List<Delivery>> done) {

@@ -7,43 +7,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What other threads tell the consumer's thread; it alone changes the consumer's state. */
+/** A message from another thread to the consumer's thread, which alone changes the consumer's state. */
 sealed interface Event {
-    /** Something outside has changed: look. */
+    /** Wakes the consumer's thread because external state has changed. */
     record Nudge() implements Event {}
 
     /**
-     * A fetch has ended.
+     * A fetch has completed.
      *
-     * @param broker whom it went to
-     * @param reserved bytes that were set aside for its answer
-     * @param parts what came of each partition
+     * @param broker the broker that it was sent to
+     * @param reserved the bytes reserved for its response
+     * @param parts the outcome for each partition
      */
     record Fetched(HostPort broker, int reserved, List<Part> parts) implements Event {}
 
     /**
-     * What a fetch was asked of one partition.
+     * What a fetch requested from one partition.
      *
-     * @param leader who was asked, when that was the leader
+     * @param leader the leader, if the fetch was sent to it
      */
     record Wanted(PartitionState state, int generation, long offset, Optional<Leader> leader) {}
 
-    /** What came of one partition of a fetch. */
+    /** The outcome of a fetch for one partition. */
     sealed interface Part {
-        /** For what. */
+        /** What was requested. */
         Wanted wanted();
 
-        /** There are records, or there is nothing new. */
+        /** The fetch succeeded, with or without new records. */
         record Records(Wanted wanted, Chunk chunk, Optional<UUID> topicId) implements Part {}
 
-        /** It failed. */
+        /** The fetch failed. */
         record Failed(Wanted wanted, Failure why) implements Part {}
     }
 
     /** A position was found. */
     record Positioned(PartitionState state, int generation, long offset) implements Event {}
 
-    /** A position will be known when a transaction has ended that is open: ask again. */
+    /** The position depends on an open transaction, so the lookup must be retried. */
     record Undecided(PartitionState state, int generation) implements Event {}
 
     /** A position was not found. */

@@ -27,12 +27,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
- * Reads ahead: one long poll a broker, in bounded memory. Requests run, and answers are decoded, on threads of their own.
+ * Prefetches records in bounded memory, with one long poll per broker. Requests are sent and decoded on background threads.
  *
- * <p>For the consumer's thread.
+ * <p>Confined to the consumer's thread.
  */
 final class Fetcher {
-    /** A broker that takes so much longer than it was asked to wait is given up on; the read can be repeated anywhere. */
+    /** A fetch is abandoned if the broker overruns its wait time by this much, since the read can be repeated anywhere. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
     /**
@@ -47,12 +47,12 @@ final class Fetcher {
     private final Consumer<Event> events;
     private final Map<HostPort, Integer> inProgress = new HashMap<>();
     private final boolean isAnyReplica;
-    /** Consumers begin with different brokers. */
+    /** Different consumers start with different brokers. */
     private final int firstTurn = ThreadLocalRandom.current().nextInt(1 << 16);
 
     private long reserved;
 
-    /** Whom to ask. */
+    /** The broker to fetch from. */
     private record Place(HostPort broker, Optional<Leader> leader) {}
 
     Fetcher(ConsumerConfig config, ClientConfig client, Cluster cluster, Consumer<Event> events) {
@@ -64,7 +64,7 @@ final class Fetcher {
         this.isAnyReplica = config.readFrom() == ReadFrom.ANY_REPLICA;
     }
 
-    /** Asks for what may be asked for now; those of which no broker is known are passed to {@code leaderless}. */
+    /** Starts the fetches that are possible now. Partitions with no known broker are passed to {@code leaderless}. */
     void fetch(Collection<PartitionState> partitions, Consumer<PartitionState> leaderless) {
         long buffered = 0;
         boolean isPositioning = false;
@@ -86,7 +86,7 @@ final class Fetcher {
         }
     }
 
-    /** How many brokers share the memory: those that are asked now and those that were. */
+    /** The number of brokers that share the memory: those being fetched from now, and those that already were. */
     private int brokers(Set<HostPort> asked) {
         Set<HostPort> all = new HashSet<>(asked);
         inProgress.forEach((broker, count) -> {
@@ -97,7 +97,7 @@ final class Fetcher {
         return Math.max(1, all.size());
     }
 
-    /** A fetch has ended. */
+    /** Records that a fetch has completed. */
     void ended(Event.Fetched fetched) {
         reserved -= fetched.reserved();
         inProgress.merge(fetched.broker(), -1, Integer::sum);
@@ -112,7 +112,7 @@ final class Fetcher {
     }
 
     private void want(PartitionState state, Place place, Map<HostPort, List<Event.Wanted>> byBroker) {
-        // A partition that is new, or was sought, does not wait for the long poll of the others to end.
+        // A partition that is new, or was just repositioned, does not wait for the others' long poll to end.
         if (state.isUrgent() || inProgress.getOrDefault(place.broker(), 0) == 0) {
             byBroker.computeIfAbsent(place.broker(), _ -> new ArrayList<>())
                     .add(new Event.Wanted(state, state.generation(), state.fetchOffset(), place.leader()));

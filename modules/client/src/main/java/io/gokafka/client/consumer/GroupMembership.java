@@ -19,10 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this member and the group's coordinator know of each other. The consumer's thread brings what it reads in line with what
- * it was assigned; {@link Heartbeats} tells the coordinator.
+ * The state that this member shares with the group's coordinator. The consumer's thread reconciles what it reads with its assignment, and
+ * {@link Heartbeats} reports that to the coordinator.
  *
- * <p><b>Threading.</b> Safe for use by several threads; one lock guards all.
+ * <p><b>Threading.</b> Thread-safe, with a single lock.
  */
 final class GroupMembership implements Committer.MemberIdentity {
     private static final long EPOCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -59,11 +59,11 @@ final class GroupMembership implements Committer.MemberIdentity {
         /** Read these partitions and no others, then call {@link #owns}. */
         record Assign(Set<TopicPartition> partitions) implements Task {}
 
-        /** Stop reading: the group has gone on without this member. Then call {@link #owns} with nothing. */
+        /** Stop reading, because the group has moved on without this member. Then call {@link #owns} with an empty set. */
         record Drop() implements Task {}
     }
 
-    /** A heartbeat to send, and which state of affairs it tells of. */
+    /** A heartbeat to send, and the version of the state that it reports. */
     record Beat(GroupHeartbeat request, long version) {}
 
     // ---- for the consumer's thread
@@ -87,16 +87,16 @@ final class GroupMembership implements Committer.MemberIdentity {
         }
     }
 
-    /** What is read now; the coordinator is told at once. */
+    /** Records the partitions now being read, which are reported to the coordinator immediately. */
     void owns(Set<TopicPartition> partitions) {
         locked(() -> {
             owned = Set.copyOf(partitions);
-            isLost &= !partitions.isEmpty(); // it may have been expelled while a listener was told of the change
+            isLost &= !partitions.isEmpty(); // the member may have been removed while a listener was running
             version++;
         });
     }
 
-    /** What there is to report: a failure for good, or one that has lasted for so long; it is reported once. */
+    /** Returns, once, a failure that is permanent or has lasted for the timeout. */
     Optional<RuntimeException> takeFailure(Duration timeout) {
         lock.lock();
         try {
@@ -142,7 +142,7 @@ final class GroupMembership implements Committer.MemberIdentity {
         }
     }
 
-    /** No more heartbeats; returns the one that leaves the group, if it was ever joined. */
+    /** Stops the heartbeats, and returns the one that leaves the group if it was ever joined. */
     Optional<GroupHeartbeat> stop() {
         lock.lock();
         try {
@@ -164,14 +164,14 @@ final class GroupMembership implements Committer.MemberIdentity {
 
     // ---- for the heartbeat thread
 
-    /** Waits until a heartbeat is due: after so long, or earlier when there is something to tell; empty when stopped. */
+    /** Waits until a heartbeat is due, either after this time or as soon as there is something to report. Returns empty once stopped. */
     Optional<Beat> awaitBeat(long nanos) throws InterruptedException {
         lock.lock();
         try {
             long left = nanos;
             while (!isStopped && (isLost || (left > 0 && !hasNews()))) {
                 if (isLost) {
-                    changed.await(); // it must not join again while it reads what others may have
+                    changed.await(); // it must not rejoin while reading partitions that others may own
                 } else {
                     left = changed.awaitNanos(left);
                 }

@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer's time as a member of a group: brings what is read in line with what the coordinator assigns (KIP-848).
+ * A consumer's membership in a group, which reconciles the partitions being read with the coordinator's assignment (KIP-848).
  *
- * <p>For the consumer's thread.
+ * <p>Confined to the consumer's thread.
  */
 final class GroupSession {
     private static final Duration MAX_LEAVE = Duration.ofSeconds(3);
@@ -64,7 +64,7 @@ final class GroupSession {
         }
     }
 
-    /** Does what the coordinator wants, if it wants something; throws what has to be reported. */
+    /** Applies any pending change from the coordinator, and throws any failure that must be reported. */
     void reconcile() {
         switch (membership.task()) {
             case GroupMembership.Task.None() ->
@@ -76,7 +76,7 @@ final class GroupSession {
         }
     }
 
-    /** Leaves the group, so that others need not wait until the member is missed. */
+    /** Leaves the group, so that the other members need not wait for a session timeout. */
     void leave() {
         Set<TopicPartition> owned = new TreeSet<>(reader.partitions());
         Optional<GroupHeartbeat> goodbye = membership.stop();
@@ -90,14 +90,14 @@ final class GroupSession {
         }
     }
 
-    /** One that is on its way would join the group again if it came after the goodbye. */
+    /** A heartbeat in flight would rejoin the group if it arrived after the one that leaves. */
     private void awaitLastHeartbeat() {
         try {
             if (heartbeatThread != null) {
                 heartbeatThread.join(MAX_LEAVE);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the goodbye is attempted nevertheless
+            Thread.currentThread().interrupt(); // try to leave anyway
         }
     }
 
@@ -134,7 +134,7 @@ final class GroupSession {
             Duration atMost = timeout.compareTo(MAX_LEAVE) < 0 ? timeout : MAX_LEAVE;
             caller.ask(goodbye, Deadline.in(atMost));
         } catch (RequestException | OperationTimeoutException e) {
-            return; // the group will miss this member soon
+            return; // the member's session will time out soon
         }
     }
 

@@ -8,9 +8,9 @@ import io.gokafka.client.cluster.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Keeps a member in its group; a thread of its own, so that an application may take its time between polls. */
+/** Keeps a member in its group. It has its own thread, so that an application can take its time between polls. */
 final class Heartbeats implements Runnable {
-    /** Less than a coordinator waits for a member: a heartbeat to a dead one leaves time for another to the next. */
+    /** Shorter than the session timeout, so that a heartbeat to a dead coordinator leaves time for one to its successor. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(3);
 
     private final GroupMembership membership;
@@ -40,7 +40,7 @@ final class Heartbeats implements Runnable {
                 wait = failures == 0 ? interval : backoff.nanosAfter(failures);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody has a reference to this thread
+            Thread.currentThread().interrupt(); // nothing else references this thread
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** A record that this member has acquired. Threading: safe for use by several threads. */
+/** A record that this member has acquired. Thread-safe. */
 final class HeldRecord implements Delivery {
     private final ConsumerRecord record;
     private final int count;
@@ -21,7 +21,7 @@ final class HeldRecord implements Delivery {
     private final AtomicBoolean isAcknowledged = new AtomicBoolean();
     private volatile Deadline lockEnd;
 
-    /** @param toBroker queues an acknowledgement for the broker that has delivered the record */
+    /** @param toBroker queues an acknowledgement for the broker that delivered the record */
     HeldRecord(ConsumerRecord record, int count, Duration lock, Consumer<PendingAck> toBroker) {
         this.record = record;
         this.count = count;
@@ -45,7 +45,7 @@ final class HeldRecord implements Delivery {
         return Duration.ofNanos(Math.max(0, lockEnd.remainingNanos()));
     }
 
-    /** How long the lock has run. */
+    /** How long the lock has been held. */
     Duration heldFor() {
         return lock.minus(lockLeft());
     }

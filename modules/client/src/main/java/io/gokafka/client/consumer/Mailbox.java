@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Tasks for one thread. A task is either refused or taken, also while the mailbox closes. Threading: any thread posts, and one thread takes. */
+/** A task queue for one thread. Every task is either rejected or taken, even during closing. Any thread may post, and one thread takes. */
 final class Mailbox {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition posted = lock.newCondition();
@@ -27,7 +27,7 @@ final class Mailbox {
         }
     }
 
-    /** Takes all tasks. Waits up to a time when there are none. */
+    /** Takes all tasks, waiting up to the given time if there are none. */
     List<Runnable> take(long nanos) throws InterruptedException {
         lock.lock();
         try {
@@ -43,7 +43,7 @@ final class Mailbox {
         }
     }
 
-    /** Refuses further tasks, and returns those that are left. */
+    /** Rejects further tasks, and returns the remaining ones. */
     List<Runnable> close() {
         lock.lock();
         try {

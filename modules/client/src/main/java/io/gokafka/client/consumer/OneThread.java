@@ -4,7 +4,7 @@ import java.util.ConcurrentModificationException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a second thread; the same one may enter again, from a listener. */
+/** Detects concurrent use by a second thread. It is reentrant, so that a listener can call the consumer. */
 final class OneThread {
     private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
     private int depth;

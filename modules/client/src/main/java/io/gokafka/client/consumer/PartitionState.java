@@ -13,10 +13,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the consumer stands in one partition, and what it has read ahead.
+ * The consumer's position in one partition, and the records that it has prefetched.
  *
- * <p>For the consumer's thread. Requests in progress carry the generation at which they were made; their answers are dropped
- * when it is another one by then.
+ * <p>Confined to the consumer's thread. Each request carries the generation in which it was made, and its response is dropped if the
+ * generation has since changed.
  */
 final class PartitionState {
     private final TopicPartition partition;
@@ -27,10 +27,10 @@ final class PartitionState {
     private @Nullable UUID topicId;
 
     private long position;
-    /** Where it was when the last transaction was committed with what was read, or it went elsewhere. */
+    /** The position at the last seek, or at the last commit of a transaction that included the consumed records. */
     private long settled;
 
-    /** Whether the application got records since. */
+    /** Whether the application has received records since then. */
     private boolean isHanded;
 
     private long fetchOffset;
@@ -58,17 +58,17 @@ final class PartitionState {
         return generation;
     }
 
-    /** How its position is to be found, when it is not known. */
+    /** How to find the position, if it is unknown. */
     Optional<StartRule> rule() {
         return Optional.ofNullable(rule);
     }
 
-    /** The offset of the next record for the application, when it is known. */
+    /** The offset of the next record for the application, if it is known. */
     OptionalLong position() {
         return rule == null || rule instanceof StartRule.Recheck ? OptionalLong.of(position) : OptionalLong.empty();
     }
 
-    /** Whether there is something to find out before more can be read: not while records are left that come first. */
+    /** Whether the position must be looked up before fetching more. False while prefetched records remain, since they come first. */
     boolean needsPosition() {
         return rule != null && chunks.isEmpty() && isReady();
     }
@@ -78,17 +78,17 @@ final class PartitionState {
         return rule != null && isBusy;
     }
 
-    /** Whether more can be read ahead. */
+    /** Whether more can be prefetched. */
     boolean canFetch() {
         return rule == null && isReady();
     }
 
-    /** The offset of the next record to read ahead. */
+    /** The next offset to prefetch. */
     long fetchOffset() {
         return fetchOffset;
     }
 
-    /** Goes on elsewhere; forgets what was read ahead. */
+    /** Seeks by a rule, discarding the prefetched records. */
     void seek(StartRule newRule) {
         topicId = null;
         isSought = false;
@@ -96,7 +96,7 @@ final class PartitionState {
         forget();
     }
 
-    /** Goes on at an offset that the application chose. */
+    /** Seeks to an offset that the application chose. */
     void seek(long offset) {
         forget();
         topicId = null;
@@ -104,19 +104,19 @@ final class PartitionState {
         goOnAt(offset);
     }
 
-    /** A broker says that the offset is out of range: find out whether that is so, after what was read ahead is used up. */
+    /** Schedules a check of an offset that a broker reported as out of range, for when the prefetched records are used up. */
     void recheck() {
         rule = new StartRule.Recheck(fetchOffset, isSought);
     }
 
-    /** Notes which topic a fetch has read. Returns whether the topic was deleted and created again since the fetch before. */
+    /** Records which topic a fetch read, and returns whether the topic was re-created since the previous fetch. */
     boolean isAnotherTopic(UUID read) {
         UUID before = topicId;
         topicId = read;
         return before != null && !before.equals(read);
     }
 
-    /** The state after a new assignment: without a committed offset, it goes on where this state's last commit was. */
+    /** The state after a reassignment. Without a committed offset, it resumes from this state's last commit. */
     PartitionState resumed(boolean commitsItself) {
         boolean isKnown = topicId != null && position().isPresent();
         PartitionState next = new PartitionState(
@@ -133,28 +133,28 @@ final class PartitionState {
         goOnAt(offset);
     }
 
-    /** Where to go back to when what was read is to come again. */
+    /** The offset to rewind to if the consumed records must be delivered again. */
     long settled() {
         return settled;
     }
 
-    /** What was read before this offset will not be needed again. */
+    /** Marks the records before this offset as never needed again. */
     void settle(long offset) {
         settled = offset;
         isHanded &= position != offset;
     }
 
-    /** Whether the application got records that are not settled. */
+    /** Whether the application has received unsettled records. */
     boolean isHanded() {
         return isHanded;
     }
 
-    /** Whether something was read since. */
+    /** Whether the position has advanced past the settled offset. */
     boolean isUnsettled() {
         return position().isPresent() && position != settled;
     }
 
-    /** Goes back, so that the application gets again what is not settled. */
+    /** Rewinds, so that the application receives the unsettled records again. */
     void rewind() {
         if (isUnsettled()) {
             forget();
@@ -162,7 +162,7 @@ final class PartitionState {
         }
     }
 
-    /** The position could not be told yet. */
+    /** Records that the position could not be determined yet. */
     void stillUnknown() {
         isBusy = false;
     }
@@ -181,20 +181,20 @@ final class PartitionState {
         return isUrgent;
     }
 
-    /** Which of the brokers that keep it is to be asked, where any may be. */
+    /** Selects the replica to fetch from, if any replica may be used. */
     int turn() {
         return turn;
     }
 
     /**
-     * Asks another of these brokers next: the last one had nothing new, and may be behind. It joins the others that are read there:
-     * with a long poll of its own it would keep those that have records waiting.
+     * Moves on to another replica, because the last one had nothing new and may be lagging. The partition joins the others fetched from
+     * there, since a long poll of its own would delay those that have records.
      */
     void askAnother() {
         turn++;
     }
 
-    /** Takes records; an empty chunk may move the offset. */
+    /** Adds prefetched records. Even an empty chunk may advance the offset. */
     void add(Chunk chunk) {
         isBusy = false;
         failures = 0;
@@ -202,11 +202,11 @@ final class PartitionState {
         if (chunk.nextOffset() > fetchOffset) {
             chunks.addLast(chunk);
             fetchOffset = chunk.nextOffset();
-            isSought = false; // the application chose where to begin, not where it has come to since
+            isSought = false; // the application chose the starting offset, but not the one reached since
         }
     }
 
-    /** Notes a failure that may pass; the next attempt is after a pause, or at once when it is known what to do. */
+    /** Records a transient failure. The retry follows a backoff, or is immediate if the remedy is known. */
     void failed(RuntimeException why, Backoff backoff, boolean atOnce) {
         long now = System.nanoTime();
         isBusy = false;
@@ -218,12 +218,12 @@ final class PartitionState {
         retryAt = atOnce && failures <= 3 ? now : now + backoff.nanosAfter(failures);
     }
 
-    /** Nanoseconds from a {@link System#nanoTime} until the next attempt may be made; 0 or less when there is nothing to wait for. */
+    /** The nanoseconds from a {@link System#nanoTime} until the next retry; 0 or less if there is no need to wait. */
     long nanosUntilRetry(long from) {
         return failures == 0 || isBusy ? 0 : retryAt - from;
     }
 
-    /** The last failure, when there have been nothing but failures for so long; it is then reported, and the time begins anew. */
+    /** Returns the last failure if every attempt has failed for this long, and restarts that period. */
     Optional<RuntimeException> takeFailure(long nanos) {
         if (failingSince == 0 || System.nanoTime() - failingSince < nanos) {
             return Optional.empty();
@@ -232,7 +232,7 @@ final class PartitionState {
         return Optional.ofNullable(failure);
     }
 
-    /** Moves records to the application, as many as it takes. */
+    /** Moves as many records as fit into the application's list. */
     void drain(List<ConsumerRecord> to, int max) {
         while (!chunks.isEmpty()) {
             Chunk chunk = chunks.getFirst();
@@ -251,7 +251,7 @@ final class PartitionState {
         }
     }
 
-    /** Bytes that are read ahead. */
+    /** The number of prefetched bytes. */
     int buffered() {
         return chunks.stream().mapToInt(Chunk::bytes).sum();
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An acknowledgement of one offset that has no answer yet.
+ * An acknowledgement of one offset that is awaiting its response.
  *
  * @param receipt completed exactly once
  */
@@ -25,7 +25,7 @@ record PendingAck(
         this(partition, offset, type, false, new CompletableFuture<>());
     }
 
-    /** Gives back a record that the program has not seen. */
+    /** Returns a record that the application has not seen. */
     static PendingAck unseen(TopicPartition partition, long offset) {
         return new PendingAck(partition, offset, AcknowledgeType.RELEASE, true, new CompletableFuture<>());
     }
@@ -38,7 +38,7 @@ record PendingAck(
         return new Receipt(Receipt.Status.UNKNOWN, Optional.of(why));
     }
 
-    /** A group may forbid renewals, and an earlier broker refuses unseen records. Neither must cost other records their acknowledgements. */
+    /** A group may forbid renewals, which must not fail the acknowledgements of other records. */
     boolean goesWith(PendingAck other) {
         return isUnseen == other.isUnseen && (type == AcknowledgeType.RENEW) == (other.type == AcknowledgeType.RENEW);
     }

@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the offsets at which to go on reading, on threads of its own.
+ * Looks up the offsets to read from, on background threads.
  *
- * <p>For the consumer's thread.
+ * <p>Confined to the consumer's thread.
  */
 final class Positioner {
-    /** How often to ask for offsets that an open transaction is about to change. */
+    /** How often to retry for offsets that an open transaction is changing. */
     private static final long UNSTABLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ConsumerConfig config;
@@ -48,12 +48,12 @@ final class Positioner {
         }
     }
 
-    /** A fetch has read the topic with this id. */
+    /** Records the ID of the topic that a fetch read. */
     void noteRead(String topic, UUID id) {
         firstRead.putIfAbsent(topic, id);
     }
 
-    /** Starts to look for the positions that are not known. */
+    /** Starts looking up the unknown positions. */
     void position(Collection<PartitionState> partitions) {
         List<Lookup> committed = new ArrayList<>();
         for (PartitionState state : partitions) {
@@ -146,7 +146,7 @@ final class Positioner {
                 : latest(partition);
     }
 
-    /** Each record of such a topic is newer than this consumer's start. */
+    /** Every record in a re-created topic is newer than this consumer's start. */
     private boolean wasCreatedAgain(String topic) {
         UUID first = firstRead.get(topic);
         return first != null && !first.equals(caller.topic(topic, false).id());

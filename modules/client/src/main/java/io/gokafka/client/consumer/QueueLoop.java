@@ -34,19 +34,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when a queue consumer fetches and acknowledges, and sends those requests.
  *
- * <p>A record that waits in a busy worker is kept from idle workers, and its lock runs. So the brokers are asked one after the other, for no
- * more records than threads wait for. Only when all brokers are empty do fetches wait at all of them, and the first records end the other waits.
+ * <p>A record that waits in a busy worker is unavailable to idle workers while its lock runs down. So the brokers are polled one at a time,
+ * for no more records than threads are waiting for. Only when all brokers are empty does a long poll wait at each of them, and the first
+ * records to arrive end the other polls.
  *
- * <p>Threading: the thread of {@link #run} owns all state. The other package-private methods post to that thread, and are for any thread.
+ * <p>Threading: the thread in {@link #run} owns all state. The other package-private methods post to it, and may be called from any thread.
  */
 final class QueueLoop implements Runnable {
     private static final Duration FETCH_WAIT = Duration.ofMillis(500);
     private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
 
-    /** A record that no thread asks for goes back after this time. An expired lock, a close or a crash would use up one of its deliveries. */
+    /**
+     * A record that no thread asks for is returned after this time, since an expired lock, a close or a crash would use up one of its
+     * deliveries.
+     */
     private static final Duration UNWANTED_AFTER = Duration.ofMillis(250);
 
-    /** How often leaders are looked up while threads wait. A slow broker holds up the fetch from the next broker for as long. */
+    /** How often leaders are looked up while threads wait. A slow broker also delays the fetch from the next one by this long. */
     private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
 
     /** A broker that is silent for longer may have lost its partitions. */
@@ -63,10 +67,10 @@ final class QueueLoop implements Runnable {
     private final Receivers receivers;
     private final ShareRoutes routes;
 
-    /** The session that has fetched last stands last. */
+    /** Ordered by last fetch, with the most recent last. */
     private final SequencedMap<HostPort, ShareSession> sessions = new LinkedHashMap<>();
 
-    /** The threads that hand records to a handler. */
+    /** The threads that are passing records to a handler. */
     private final Set<Thread> processors = new HashSet<>();
 
     private long routesValidUntil = System.nanoTime();
@@ -124,7 +128,10 @@ final class QueueLoop implements Runnable {
         mailbox.post(() -> processors.remove(thread));
     }
 
-    /** Makes {@link #run} return once the other threads' handlers have ended, the acknowledgements are answered and the sessions are closed. */
+    /**
+     * Makes {@link #run} return once the other threads' handlers have finished, the acknowledgements have their responses, and the sessions
+     * are closed.
+     */
     void close() {
         Thread caller = Thread.currentThread();
         mailbox.post(() -> {
@@ -142,7 +149,7 @@ final class QueueLoop implements Runnable {
                 dispatch(System.nanoTime());
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody has a reference to this thread
+            Thread.currentThread().interrupt(); // nothing else references this thread
         } finally {
             mailbox.close().forEach(Runnable::run);
             receivers.dismiss();
@@ -150,7 +157,7 @@ final class QueueLoop implements Runnable {
         }
     }
 
-    /** A fetch that is under way could open a session, or acquire records, after the session was closed. */
+    /** A fetch in flight could open a session, or acquire records, after the session was closed. */
     private boolean isDone() {
         return closeBy != null
                 && (closeBy.passed()
@@ -209,7 +216,7 @@ final class QueueLoop implements Runnable {
         }
         routesValidUntil = now + TICK_NANOS;
         Map<HostPort, Set<TopicPartition>> byLeader = routes.byLeader(now);
-        // Members begin at different brokers, or short-lived members would all take from the first one.
+        // Members start with different brokers, or short-lived members would all take from the first one.
         List<HostPort> brokers = new ArrayList<>(byLeader.keySet());
         Collections.rotate(brokers, member.hashCode());
         brokers.forEach(broker ->
@@ -317,7 +324,7 @@ final class QueueLoop implements Runnable {
     }
 
     /**
-     * Sends a request, and posts what follows from its answer.
+     * Sends a request, and posts the handling of its response.
      *
      * @param answered runs on the request's thread, and returns the task for this loop
      */
@@ -337,8 +344,8 @@ final class QueueLoop implements Runnable {
     }
 
     /**
-     * Without this, the records that are still held come again only when their locks end. While a handler still works, a session ends as by a broken
-     * connection: an ordered queue then keeps the locks, so that no second worker gets the handler's key.
+     * Without this, held records would be redelivered only when their locks expire. If a handler is still running, the session is dropped
+     * as if its connection had broken, so that an ordered queue keeps the locks and no second worker gets the handler's key.
      */
     private void closeSessions() {
         List<CompletableFuture<Boolean>> answers = sessions.values().stream()

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a consumer has read and a transaction processes: its offsets are committed with the transaction, or the consumer goes back, so that the
- * records come again.
+ * The consumed records that a transaction processes. Either their offsets are committed with the transaction, or the consumer rewinds and
+ * receives them again.
  *
- * <p>For the consumer's thread.
+ * <p>Confined to the consumer's thread.
  */
 public final class ReadInTransaction {
     private final Reader reader;
@@ -31,8 +31,8 @@ public final class ReadInTransaction {
     }
 
     /**
-     * Commits within the transaction what the polls so far have returned; throws as {@link io.gokafka.client.Consumer#commit()} does, and when
-     * partitions were given up meanwhile: others get their records again.
+     * Commits the polled offsets within the transaction. Throws like {@link io.gokafka.client.Consumer#commit()}, and also if partitions
+     * were revoked in the meantime, since other members will get their records again.
      */
     public void commitWithin(CommitOffsets.InTransaction transaction) {
         guarded(() -> {
@@ -54,12 +54,12 @@ public final class ReadInTransaction {
         guarded(() -> reader.settle(offsets));
     }
 
-    /** The transaction was aborted: the records come again. */
+    /** The transaction was aborted, so the records are delivered again. */
     public void aborted() {
         guarded(reader::rewind);
     }
 
-    /** It is not known which: the group's coordinator tells where to go on. */
+    /** The outcome is unknown, so the consumer resumes from the group's committed offsets. */
     public void undecided() {
         guarded(reader::resume);
     }

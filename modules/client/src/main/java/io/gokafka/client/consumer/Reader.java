@@ -33,9 +33,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reads a set of partitions: keeps the state of each, and acts on what other threads tell of it.
+ * Reads a set of partitions, keeping each one's state and handling the events from background threads.
  *
- * <p>For the consumer's thread, but for {@link #wakeup} and {@link #nudge}.
+ * <p>Confined to the consumer's thread, except for {@link #wakeup} and {@link #nudge}.
  */
 final class Reader {
     private final ConsumerConfig config;
@@ -46,7 +46,7 @@ final class Reader {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final Map<TopicPartition, Trouble> troubles = new LinkedHashMap<>();
 
-    /** Partitions of a topic that was created again. The group revokes them once, and drops what was committed until then. */
+    /** The partitions of re-created topics. The group revokes them once, and drops the offsets committed until then. */
     private final Map<TopicPartition, PartitionState> createdAgain = new HashMap<>();
 
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -55,7 +55,7 @@ final class Reader {
     private final Positioner positioner;
     private boolean hasLost;
 
-    /** What has to be reported, unless the application goes on elsewhere before it is. */
+    /** A failure to report, unless the application seeks elsewhere first. */
     private record Trouble(PartitionState state, int generation, RuntimeException why) {}
 
     Reader(ConsumerConfig config, ClientConfig client, Cluster cluster, Caller caller, Backoff backoff) {
@@ -71,7 +71,7 @@ final class Reader {
         return states.keySet();
     }
 
-    /** Begins to read partitions, from the committed offset if there is one; those that are read already stay as they are. */
+    /** Starts reading partitions, from their committed offsets if they have any. Those already being read are unaffected. */
     void add(Collection<TopicPartition> partitions) {
         partitions.forEach(p -> states.computeIfAbsent(p, this::newState));
     }
@@ -83,19 +83,19 @@ final class Reader {
                 : before.resumed(config.autoCommit());
     }
 
-    /** Stops to read all other partitions. */
+    /** Stops reading all other partitions. */
     void keepOnly(Collection<TopicPartition> partitions) {
         Set<TopicPartition> kept = Set.copyOf(partitions);
         hasLost |= states.values().stream().anyMatch(state -> state.isHanded() && !kept.contains(state.partition()));
         states.keySet().retainAll(kept);
     }
 
-    /** Whether partitions were given up though the application had records of them that were not settled. */
+    /** Whether partitions were revoked while the application had unsettled records from them. */
     boolean hasLost() {
         return hasLost;
     }
 
-    /** What was read before these offsets will not be needed again. */
+    /** Marks the records before these offsets as never needed again. */
     void settle(Map<TopicPartition, Long> offsets) {
         hasLost = false;
         offsets.forEach((partition, offset) -> {
@@ -106,13 +106,13 @@ final class Reader {
         });
     }
 
-    /** Goes back, so that the application gets again what is not settled. */
+    /** Rewinds, so that the application receives the unsettled records again. */
     void rewind() {
         hasLost = false;
         states.values().forEach(PartitionState::rewind);
     }
 
-    /** The same where it is not known what is settled: the group's coordinator tells. */
+    /** Resumes from the group's committed offsets, for when it is unknown what is settled. */
     void resume() {
         hasLost = false;
         states.values().stream()
@@ -144,7 +144,7 @@ final class Reader {
         return positions;
     }
 
-    /** Takes what has been read ahead, as much as a poll may return, and has more read ahead. */
+    /** Takes as many prefetched records as a poll may return, and prefetches more. */
     List<ConsumerRecord> take() {
         handleAll();
         List<ConsumerRecord> records = new ArrayList<>();
@@ -159,7 +159,7 @@ final class Reader {
         return records;
     }
 
-    /** Throws what has to be reported, once. */
+    /** Throws any pending failure, once. */
     void throwFailure() {
         states.values().forEach(this::noteLongFailure);
         Trouble first = null;
@@ -177,7 +177,7 @@ final class Reader {
         troubles.put(state.partition(), new Trouble(state, state.generation(), why));
     }
 
-    /** Waits until something happens or should be tried again, and acts on it. */
+    /** Waits for an event or a retry, and handles it. */
     void await(long nanos) {
         // A backoff can end after ask() has skipped its partition, and no event would then end the wait.
         long beforeAsking = System.nanoTime();
@@ -210,7 +210,7 @@ final class Reader {
         nudge();
     }
 
-    /** Whether a wait was ended early; that counts once. */
+    /** Returns and clears the wake-up flag. */
     boolean isWoken() {
         return woken.compareAndSet(true, false);
     }
@@ -236,7 +236,7 @@ final class Reader {
 
     private void handle(Event event) {
         switch (event) {
-            case Event.Nudge() -> nudged.set(false); // whoever waits looks around
+            case Event.Nudge() -> nudged.set(false); // the waiting caller rechecks its state
             case Event.Fetched fetched -> {
                 fetcher.ended(fetched);
                 fetched.parts().forEach(this::handle);
@@ -254,7 +254,7 @@ final class Reader {
             case Event.NotPositioned(PartitionState state, int generation, RuntimeException why) -> {
                 if (isCurrent(state, generation)) {
                     state.failed(why, backoff, false);
-                    report(state, why); // it was retried for as long as an operation may take
+                    report(state, why); // it was already retried for the operation timeout
                 }
             }
         }
@@ -271,7 +271,7 @@ final class Reader {
                 if (topicId.filter(wanted.state()::isAnotherTopic).isPresent()) {
                     config.group()
                             .ifPresent(_ -> createdAgain.put(wanted.state().partition(), wanted.state()));
-                    wanted.state().seek(new StartRule.Earliest()); // each record of the new topic is unread
+                    wanted.state().seek(new StartRule.Earliest()); // every record in the new topic is unread
                     return;
                 }
                 wanted.state().add(chunk);
@@ -286,12 +286,12 @@ final class Reader {
     private void failed(Event.Wanted wanted, Failure why) {
         PartitionState state = wanted.state();
         boolean isHinted = why.leader().isPresent() && !isAnyReplica();
-        state.failed(why.toException(), backoff, isHinted || isAnyReplica()); // there may be another to ask
+        state.failed(why.toException(), backoff, isHinted || isAnyReplica()); // another replica may work
         if (why.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             state.recheck();
         } else if (isAnyReplica() && why.code() == ErrorCode.UNKNOWN_PARTITION) {
-            cluster.refreshInBackground(); // a follower may not have heard of it yet; if nobody has, that is reported
-            // in time
+            cluster.refreshInBackground(); // a follower may not have it yet; if no replica does, that is reported
+            // after the timeout
         } else if (!why.code().isRetriable()) {
             report(state, why.toException());
         } else if (Outcomes.asksForAnother(why.code())) {
@@ -318,7 +318,7 @@ final class Reader {
         return states.get(state.partition()) == state && state.generation() == generation;
     }
 
-    /** The partition that came last this time is first asked last next time, so that none is left out. */
+    /** Moves a partition to the back of the order, so that none is starved. */
     private void moveToEnd(PartitionState state) {
         states.remove(state.partition());
         states.put(state.partition(), state);

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Matches acquired records with the threads that wait for records, and tells those threads of failures. For one thread. */
+/** Matches acquired records with the threads waiting for them, and passes failures to those threads. Not thread-safe. */
 final class Receivers {
-    /** A call of {@code receive}. The caller completes the result with no records when its time is up. */
+    /** A call of {@code receive}. The caller completes the result with no records when it times out. */
     record Call(int maxRecords, CompletableFuture<List<Delivery>> result) {}
 
     private final Duration timeout;
@@ -27,7 +27,7 @@ final class Receivers {
     private @Nullable RuntimeException toReport;
     private @Nullable Deadline outageReportedAt;
 
-    /** @param timeout how long nothing may work before a receiver hears of it */
+    /** @param timeout how long everything may keep failing before a receiver is told */
     Receivers(Duration timeout) {
         this.timeout = timeout;
     }
@@ -44,7 +44,7 @@ final class Receivers {
         return !records.isEmpty();
     }
 
-    /** Takes out the records that no thread has asked for in this time. */
+    /** Removes the records that no thread has asked for within this time. */
     List<HeldRecord> takeUnwanted(Duration after) {
         List<HeldRecord> unwanted = new ArrayList<>();
         while (!records.isEmpty() && records.getFirst().heldFor().compareTo(after) >= 0) {
@@ -91,7 +91,7 @@ final class Receivers {
         for (HeldRecord record : some) {
             records.removeFirst();
             if (record.hasWaitedLong()) {
-                var _ = record.renew(); // the worker counts on a whole lock
+                var _ = record.renew(); // the worker expects a full lock duration
             }
         }
         return true;
@@ -108,7 +108,7 @@ final class Receivers {
         toReport = toReport instanceof OperationTimeoutException ? null : toReport;
     }
 
-    /** Something has failed that may work later. */
+    /** Records a transient failure. */
     void failedForNow(RequestException failure) {
         if (outageReportedAt == null) {
             outageReportedAt = Deadline.in(timeout);
@@ -121,7 +121,7 @@ final class Receivers {
         }
     }
 
-    /** Something has failed that retrying does not mend. */
+    /** Records a non-retriable failure. */
     void failed(RequestException failure) {
         toReport = failure;
     }

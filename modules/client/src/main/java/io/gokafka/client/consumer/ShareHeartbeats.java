@@ -18,16 +18,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Keeps a member in its share group, and leaves the group at the end.
  *
- * <p>A partition may be assigned to one member alone, and a member that hangs would hold up that partition for ever. So the member subscribes to no
- * topic while no thread has asked for records for a heartbeat interval. The member keeps its locks meanwhile.
+ * <p>A partition may be assigned to a single member, which would block it forever if it hung. The member therefore unsubscribes from all
+ * topics once no thread has asked for records for a heartbeat interval, but keeps its locks.
  *
- * <p>Threading: {@link #run} has a thread of its own. The package-private methods are for any thread.
+ * <p>Threading: {@link #run} has its own thread. The package-private methods may be called from any thread.
  */
 final class ShareHeartbeats implements Runnable {
-    /** Less than a coordinator waits for a member, so that a heartbeat to a dead coordinator leaves time for one to the next. */
+    /** Shorter than the session timeout, so that a heartbeat to a dead coordinator leaves time for one to its successor. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** The timeout doubles up to this while answers stay away. Many members that join at once would otherwise all give up before their turns. */
+    /**
+     * The timeout doubles up to this while there is no response. Otherwise, many members joining at once would all time out before their
+     * turn.
+     */
     private static final Duration MAX_TIMEOUT = TIMEOUT.multipliedBy(8);
 
     private final QueueConfig config;
@@ -59,7 +62,7 @@ final class ShareHeartbeats implements Runnable {
         wakeUps.release();
     }
 
-    /** A thread begins to wait for records. */
+    /** Records that a thread has started waiting for records. */
     void receiveBegins() {
         receivers.incrementAndGet();
         if (!isSubscribed) {
@@ -81,7 +84,7 @@ final class ShareHeartbeats implements Runnable {
             }
             caller.ask(request(ShareGroupHeartbeat.LEAVE, Optional.empty()), Deadline.in(TIMEOUT));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody has a reference to this thread
+            Thread.currentThread().interrupt(); // nothing else references this thread
         } catch (RequestException | OperationTimeoutException e) {
             return; // the coordinator removes the member after the session timeout
         }
@@ -108,7 +111,7 @@ final class ShareHeartbeats implements Runnable {
             if (e.code() == ErrorCode.TIMEOUT && timeout.compareTo(MAX_TIMEOUT) < 0) {
                 timeout = timeout.multipliedBy(2);
             }
-            // A lost answer may have had an assignment. A member that joins is always told its assignment.
+            // A lost response may have contained an assignment, and a joining member is always sent its assignment.
             epoch = ShareGroupHeartbeat.JOIN;
             isSubscribed = true; // joining subscribes, so no receiver has to cut the pause short
             if (e.code() != ErrorCode.UNKNOWN_MEMBER && e.code() != ErrorCode.FENCED_MEMBER_EPOCH) {

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says which broker a member asks for each of its partitions. A partition that has failed is left out for a while. For one thread. */
+/** Chooses the broker to fetch each of a member's partitions from. A partition that has failed is skipped for a while. Not thread-safe. */
 final class ShareRoutes {
-    /** @param until as {@link System#nanoTime} */
+    /** @param until a {@link System#nanoTime} */
     private record Pause(int failures, long until) {}
 
     private final Cluster cluster;
@@ -60,7 +60,7 @@ final class ShareRoutes {
         pauses.remove(partition);
     }
 
-    /** A broker has answered that it cannot serve a partition. */
+    /** Records that a broker reported that it cannot serve a partition. */
     void failed(TopicPartition partition, HostPort broker, Failure why, long now) {
         int failures = pauses.getOrDefault(partition, new Pause(0, now)).failures() + 1;
         pauses.put(partition, new Pause(failures, now + backoff.nanosAfter(failures)));
@@ -68,7 +68,7 @@ final class ShareRoutes {
         cluster.refreshInBackground();
     }
 
-    /** A broker has not answered. */
+    /** Records that a broker did not respond. */
     void failed(HostPort broker, Failure why) {
         assigned.forEach(partition -> doubt(partition, broker, why));
         cluster.refreshInBackground();

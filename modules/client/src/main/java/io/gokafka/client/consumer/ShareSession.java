@@ -17,24 +17,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A member's session with one broker: builds the requests, and learns from their answers. It does no IO.
+ * A member's session with one broker. It builds requests and processes their responses, but does no I/O.
  *
- * <p>The requests of a session are numbered, so they go one at a time. The exception is an acknowledgement beside a fetch that waits: the broker
- * then ends the wait. If that acknowledgement overtakes the fetch, the broker refuses its number, and it is sent again.
+ * <p>A session's requests are numbered, so they are sent one at a time. The exception is an acknowledgement during a long poll, which makes
+ * the broker end the poll. If the acknowledgement overtakes the fetch, the broker rejects its number and it is resent.
  *
- * <p>Threading: for one thread. Times are those of {@link System#nanoTime}.
+ * <p>Not thread-safe. Times are from {@link System#nanoTime}.
  */
 final class ShareSession {
     private static final long OVERTAKEN_PAUSE_NANOS = Duration.ofMillis(2).toNanos();
 
-    /** Acknowledgements that a broker refuses for the moment are sent this often. */
+    /** The maximum number of attempts for acknowledgements that a broker temporarily rejects. */
     private static final int MAX_ATTEMPTS = 10;
 
     private enum Fetching {
         NO,
         AT_ONCE,
         WAITING,
-        /** A fetch waits, and an acknowledgement that ends the wait was sent. */
+        /** A long poll is pending, and an acknowledgement was sent to end it. */
         ENDING
     }
 
@@ -117,7 +117,7 @@ final class ShareSession {
         return !isBusy() && now - pausedUntil >= 0;
     }
 
-    /** Whether a fetch that does not wait has been under way for less than a time. */
+    /** Whether a non-waiting fetch has been in flight for less than the given time. */
     boolean isProbing(long now, long nanos) {
         return fetching == Fetching.AT_ONCE && now - sentAt < nanos;
     }
@@ -126,7 +126,7 @@ final class ShareSession {
         return isBusy() && now - sentAt > nanos;
     }
 
-    /** Whether a fetch waits at the broker, and an acknowledgement may be sent to end the wait. */
+    /** Whether a long poll is pending, which an acknowledgement may be sent to end. */
     boolean isWaiting(long now) {
         return fetching == Fetching.WAITING && !isAcknowledging && now - pausedUntil >= 0;
     }
@@ -172,7 +172,7 @@ final class ShareSession {
         failures = 0;
     }
 
-    /** The acknowledgements that wait are given up when not even a new session can be opened. */
+    /** Pending acknowledgements are abandoned if not even a new session can be opened. */
     void fetchFailed(Failure why, long now) {
         fetching = Fetching.NO;
         breakOff(now);
@@ -181,7 +181,7 @@ final class ShareSession {
         }
     }
 
-    /** The next acknowledgements. The request may be empty, and then only ends the wait of a fetch. */
+    /** The next acknowledgements. The request may be empty, in which case it only ends a long poll. */
     ShareAcknowledge acknowledge(long now) {
         overlaps = fetching == Fetching.WAITING;
         fetching = overlaps ? Fetching.ENDING : fetching;
@@ -250,7 +250,7 @@ final class ShareSession {
         }
     }
 
-    /** Gives up all acknowledgements, and returns the request that closes the session. */
+    /** Abandons all acknowledgements, and returns the request that closes the session. */
     ShareAcknowledge close(Failure why) {
         PendingAck.answer(acks.clear(), PendingAck.refused(why));
         if (isAcknowledging) {
@@ -263,7 +263,7 @@ final class ShareSession {
         return why.code() == ErrorCode.SHARE_SESSION_NOT_FOUND || why.code() == ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     }
 
-    /** After a failed request, nobody knows which epoch the broker expects. */
+    /** After a failed request, it is unknown which epoch the broker expects. */
     private void breakOff(long now) {
         isBroken = true;
         pausedUntil = now + backoff.nanosAfter(++failures);

@@ -1,11 +1,11 @@
 package io.gokafka.client.consumer;
 
-/** How to find the offset at which to go on reading a partition. */
+/** How to find the offset from which to read a partition. */
 sealed interface StartRule {
-    /** At the group's committed offset; without one as the configuration says. */
+    /** At the group's committed offset or, without one, where the configuration says. */
     record Committed() implements StartRule {}
 
-    /** At the group's committed offset; without one at the offset where the consumer began. */
+    /** At the group's committed offset or, without one, where the consumer began. */
     record Resume(long otherwise) implements StartRule {}
 
     /** At the first record. */
@@ -15,8 +15,8 @@ sealed interface StartRule {
     record Latest() implements StartRule {}
 
     /**
-     * At an offset that a broker says is out of range, if it is in range after all; a broker that has just become leader may not
-     * have known. Else, where the application sought it, that is an error, and otherwise the configuration says where.
+     * At an offset that a broker reported as out of range, if it turns out to be valid, since a newly elected leader may not have known it.
+     * If it is really out of range, that is an error after an explicit seek, and otherwise the configuration says where to start.
      */
     record Recheck(long offset, boolean isSought) implements StartRule {}
 }

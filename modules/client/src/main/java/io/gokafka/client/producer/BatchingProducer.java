@@ -33,12 +33,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The producer: finds the partition of a record, takes memory for it, and puts it into the partition's queue. */
+/** The producer implementation. It picks a record's partition, reserves memory for it, and adds it to the partition's queue. */
 public final class BatchingProducer implements Producer {
-    /** What a record costs beside its bytes: its future and where the future's result is kept. */
+    /** The memory that a record uses beyond its bytes, for its future and the future's result. */
     private static final int RECORD_OVERHEAD = 64;
 
-    /** Batches settle at their deadline, or as soon as the attempt that runs then has ended. */
+    /** Batches settle at their deadline, or as soon as the attempt in progress then has ended. */
     private static final Duration SETTLE_GRACE = Duration.ofSeconds(10);
 
     private static final Duration ID_TIMEOUT = Duration.ofSeconds(2);
@@ -52,7 +52,7 @@ public final class BatchingProducer implements Producer {
     private final Map<String, TopicQueues> topics = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /** A producer; what it needs is passed in, and {@code onClose} is told when it has ended. */
+    /** Creates a producer that calls {@code onClose} once it is closed. */
     public BatchingProducer(
             ProducerConfig config,
             ClientConfig client,
@@ -62,7 +62,7 @@ public final class BatchingProducer implements Producer {
         this(config, client, cluster, caller, new ProducerIds(caller, ID_TIMEOUT), Optional.empty(), onClose);
     }
 
-    /** A producer of the records of one transaction, which the caller ends once this is closed. */
+    /** Creates a producer for one transaction's records. The caller ends the transaction after closing it. */
     public static BatchingProducer within(
             CommitOffsets.InTransaction transaction,
             ProducerConfig config,
@@ -120,7 +120,7 @@ public final class BatchingProducer implements Producer {
         Deadline deadline = Deadline.in(config.deliveryTimeout().plus(SETTLE_GRACE));
         List<ProducerBatch> last =
                 allQueues().map(PartitionQueue::hurry).flatMap(Optional::stream).toList();
-        if (allQueues().noneMatch(PartitionQueue::isSender)) { // a callback would hold up what it waits for
+        if (allQueues().noneMatch(PartitionQueue::isSender)) { // in a callback, waiting would deadlock
             last.forEach(batch -> await(batch, deadline));
         }
     }
@@ -139,7 +139,7 @@ public final class BatchingProducer implements Producer {
         }
     }
 
-    /** Ends without sending what is left, whose futures fail. */
+    /** Closes without sending the remaining records, whose futures fail. */
     public void abandon(RuntimeException why) {
         closed = true;
         allQueues().flatMap(queue -> queue.abort().stream()).forEach(batch -> batch.fail(why));
@@ -187,7 +187,7 @@ public final class BatchingProducer implements Producer {
         if (partition < topic.partitions()) {
             return partition;
         }
-        int now = caller.topic(topic.name(), false).partitions().size(); // it may have grown
+        int now = caller.topic(topic.name(), false).partitions().size(); // the topic may have gained partitions
         if (partition < now) {
             return partition;
         }

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The bytes that a producer may hold: taking blocks while there are not enough.
+ * Accounts for the bytes in a producer's buffer, and blocks senders while it is full.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class MemoryBudget {
     private final long total;
@@ -18,26 +18,22 @@ final class MemoryBudget {
     private final Condition freed = lock.newCondition();
     private long free;
 
-    /**
-     * A budget.
-     *
-     * @param pressure is run when somebody begins to wait, without a lock: what lingers should go
-     */
+    /** @param pressure runs, without the lock, when a thread starts waiting, so that lingering batches can be sent */
     MemoryBudget(long total, Runnable pressure) {
         this.total = total;
         this.free = total;
         this.pressure = pressure;
     }
 
-    /** How many bytes to take for a record of so many: one that is larger than the budget takes all of it. */
+    /** The bytes to charge for a record of this size. One that is larger than the whole buffer takes all of it. */
     int charge(int bytes) {
         return (int) Math.min(bytes, total);
     }
 
     /**
-     * Takes bytes; waits for them until the deadline.
+     * Takes bytes, waiting for them until the deadline.
      *
-     * @throws OperationTimeoutException when they did not become free in time
+     * @throws OperationTimeoutException if they did not become free in time
      */
     void take(int bytes, Deadline deadline) {
         if (!tryTake(bytes)) {
@@ -46,7 +42,7 @@ final class MemoryBudget {
         }
     }
 
-    /** Gives bytes back. */
+    /** Releases bytes. */
     void give(long bytes) {
         lock.lock();
         try {
@@ -57,7 +53,7 @@ final class MemoryBudget {
         }
     }
 
-    /** Bytes that are taken. */
+    /** The bytes in use. */
     long taken() {
         lock.lock();
         try {
@@ -71,7 +67,7 @@ final class MemoryBudget {
         lock.lock();
         try {
             if (free < bytes || lock.hasWaiters(freed)) {
-                return false; // those who wait come first
+                return false; // waiting threads come first
             }
             free -= bytes;
             return true;

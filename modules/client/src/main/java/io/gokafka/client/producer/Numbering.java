@@ -11,19 +11,19 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The identity under which the batches of one partition are sent, and the next sequence number. Epochs are counted for each partition,
- * as brokers compare them for each partition.
+ * The producer identity and next sequence number for one partition. Epochs are counted per partition, since that is how brokers compare
+ * them.
  *
- * <p>In a transaction the identity is given: there is no other one until the transaction has ended.
+ * <p>In a transaction the identity is fixed until the transaction ends.
  *
- * <p>For the partition's sender thread.
+ * <p>Confined to the partition's sender thread.
  */
 final class Numbering {
     private final ProducerIds ids;
     private final Supplier<Optional<UUID>> topic;
     private final boolean transactional;
 
-    /** The topics that had the name, in the order in which they were heard of: one that comes back is still an old one. */
+    /** The IDs of the topics that have had this name, in the order first seen, so that one that reappears is still recognized as old. */
     private final List<UUID> topics = new ArrayList<>();
 
     private InitProducer.Result identity;
@@ -31,15 +31,15 @@ final class Numbering {
     private State state = State.UNPROVEN;
 
     private enum State {
-        /** No batch of the identity was acknowledged since it was new, or since something failed: one batch at a time. */
+        /** No batch has been acknowledged since the identity was created or since the last failure, so only one may be in flight. */
         UNPROVEN,
-        /** All is well: several batches may be in flight. */
+        /** Several batches may be in flight. */
         PROVEN,
-        /** A batch failed for good and left a gap: the next epoch is needed for what has no number yet. */
+        /** A batch failed permanently and left a gap, so unnumbered batches need the next epoch. */
         BROKEN
     }
 
-    /** Numbers for a partition of a topic, whose id is that of another one once the topic was deleted and created again. */
+    /** @param topic supplies the topic's current ID, which changes when it is re-created */
     Numbering(ProducerIds ids, Supplier<Optional<UUID>> topic, boolean transactional) {
         this.ids = ids;
         this.topic = topic;
@@ -47,18 +47,18 @@ final class Numbering {
         this.identity = ids.shared();
     }
 
-    /** Gives a batch its number; the identity must not be broken. */
+    /** Assigns a batch its sequence number. The identity must not be broken. */
     void number(ProducerBatch batch) {
         batch.number(identity.producerId(), identity.producerEpoch(), nextSequence, topicNow(), transactional);
         nextSequence = RecordBatch.addSequence(nextSequence, batch.count());
     }
 
-    /** Whether a batch was numbered for a topic in whose place there is a later one now. */
+    /** Whether a batch was numbered for a topic that has since been re-created. */
     boolean isOfOldTopic(ProducerBatch batch) {
         return batch.topic() >= 0 && batch.topic() < topicNow();
     }
 
-    /** Which of the topics that had the name has it now, as far as is known. */
+    /** The index of the topic that is believed to have the name now. */
     private int topicNow() {
         Optional<UUID> now = topic.get();
         now.filter(id -> !topics.contains(id)).ifPresent(topics::add);
@@ -66,8 +66,8 @@ final class Numbering {
     }
 
     /**
-     * Goes on in the next epoch, from sequence 0: nothing of the last one may be waited for any more. A batch of it that was given up, and
-     * is still on its way, is refused by the broker from now on, or else it would overtake what is sent now (KIP-360).
+     * Moves to the next epoch, starting at sequence 0. Nothing from the old epoch may still be awaited. The broker then rejects any
+     * abandoned batch that is still in transit, which could otherwise be appended out of order (KIP-360).
      */
     void renew() {
         if (transactional) {
@@ -81,7 +81,7 @@ final class Numbering {
         }
     }
 
-    /** Goes on under an identity that no broker knows, as a broker knows a later epoch of this one. */
+    /** Switches to a new producer ID, because a broker has seen a later epoch of the current one. */
     void replace() {
         begin(ids.fresh());
     }

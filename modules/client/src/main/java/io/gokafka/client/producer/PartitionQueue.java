@@ -16,16 +16,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of one partition, in their order: those in flight, and behind them those that wait, the last of which takes
- * records.
+ * One partition's batches, in order: first those in flight, then the waiting ones, of which the last accepts new records.
  *
- * <p><b>Threading.</b> Any thread appends, one sender takes steps, any thread answers; one lock guards all.
+ * <p><b>Threading.</b> Any thread may append or deliver a response, and one sender takes the steps. A single lock guards everything.
  */
 final class PartitionQueue {
-    /** After so long without an answer, the leader may have lost its place without telling. */
+    /** After this long without a response, the leader may have been replaced without notice. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Records share a deadline: a batch that cannot be sent takes them for this part of the delivery timeout only. */
+    /** A batch's records share a deadline, so an unsent batch accepts new ones only for this fraction of the delivery timeout. */
     private static final int SHARES_OF_TIMEOUT = 16;
 
     private final ProducerConfig config;
@@ -35,7 +34,7 @@ final class PartitionQueue {
     private final Condition changed = lock.newCondition();
     private final Deque<ProducerBatch> waiting = new ArrayDeque<>();
     private final Deque<ProducerBatch> inFlight = new ArrayDeque<>();
-    /** What the sender has taken out and is settling: its futures are completed without the lock. */
+    /** The batch that the sender has removed and is settling, since its futures are completed without the lock. */
     private @Nullable ProducerBatch settling;
 
     private volatile @Nullable Thread sender;
@@ -51,7 +50,7 @@ final class PartitionQueue {
         this.maxSpreadNanos = Math.max(lingerNanos, Deadline.nanosOf(config.deliveryTimeout()) / SHARES_OF_TIMEOUT);
     }
 
-    /** Adds a record to the last batch, or to a new one that is full at a limit, in bytes. */
+    /** Adds a record to the last batch, or to a new one with the given size limit in bytes. */
     CompletableFuture<RecordMetadata> append(
             ProducerRecord record, long timestamp, int size, int charge, int batchLimit, Deadline deadline) {
         lock.lock();
@@ -63,7 +62,7 @@ final class PartitionQueue {
             if (last == null || !takes(last, size, deadline)) {
                 last = new ProducerBatch(Math.max(capacity, size), batchLimit, config.compression(), deadline);
                 waiting.addLast(last);
-                changed.signalAll(); // a batch begins to linger, the one before is full
+                changed.signalAll(); // a new batch starts lingering, and the previous one is full
             }
             return last.append(record, timestamp, charge);
         } finally {
@@ -83,7 +82,7 @@ final class PartitionQueue {
         lock.lock();
         try {
             sender = Thread.currentThread();
-            settling = null; // it is done, or there would be no next step
+            settling = null; // it is settled, or the sender would not ask for another step
             while (true) {
                 Step step = stepNow(pipelined ? config.maxInFlight() : 1);
                 if (step != null) {
@@ -105,7 +104,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Takes the answer to an attempt. */
+    /** Records the outcome of an attempt. */
     void answered(ProducerBatch batch, int attempt, Answer answer) {
         lock.lock();
         try {
@@ -119,7 +118,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Answers all that is in flight and not answered. */
+    /** Gives this outcome to every batch in flight that has none yet. */
     void abandon(Answer answer) {
         lock.lock();
         try {
@@ -129,7 +128,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Begins an attempt of a batch in flight; returns its number, or none when an earlier one was acknowledged after all. */
+    /** Starts an attempt for a batch in flight, and returns its number; empty if an earlier attempt was acknowledged after all. */
     OptionalInt begin(ProducerBatch batch) {
         lock.lock();
         try {
@@ -139,7 +138,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Whether no other batch is in flight than the one just taken. */
+    /** Whether the batch just taken is the only one in flight. */
     boolean isAlone() {
         lock.lock();
         try {
@@ -149,7 +148,7 @@ final class PartitionQueue {
         }
     }
 
-    /** The batches that were sent, are not in the log and wait to be sent again, in order. */
+    /** The batches that were sent, are not in the log and are waiting to be resent, in order. */
     List<ProducerBatch> sentBefore() {
         lock.lock();
         try {
@@ -161,7 +160,7 @@ final class PartitionQueue {
         }
     }
 
-    /** The oldest batch that waits. */
+    /** The oldest waiting batch. */
     Optional<ProducerBatch> oldest() {
         lock.lock();
         try {
@@ -171,7 +170,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Takes the oldest batch that waits out of the queue. */
+    /** Removes the oldest waiting batch. */
     void removeOldest() {
         lock.lock();
         try {
@@ -181,7 +180,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Sends what lingers; returns the last batch, after which all that was appended before is settled. */
+    /** Sends lingering batches now. Returns the last batch; once it is settled, so is everything appended earlier. */
     Optional<ProducerBatch> hurry() {
         lock.lock();
         try {
@@ -194,12 +193,12 @@ final class PartitionQueue {
         }
     }
 
-    /** Whether this thread is the one that sends, as it is in callbacks of futures: it must not wait for a batch. */
+    /** Whether the current thread is the sender, as it is in future callbacks, and so must not wait for a batch. */
     boolean isSender() {
         return sender == Thread.currentThread();
     }
 
-    /** Takes no more records and returns all that were not acknowledged. */
+    /** Stops accepting records, and returns all unacknowledged batches. */
     List<ProducerBatch> abort() {
         lock.lock();
         try {
@@ -216,7 +215,7 @@ final class PartitionQueue {
         }
     }
 
-    /** Takes no more records; the sender stops once it has sent what is left. */
+    /** Stops accepting records. The sender exits once it has sent the remaining ones. */
     void close() {
         lock.lock();
         try {
@@ -260,7 +259,7 @@ final class PartitionQueue {
         return new Step.Recover();
     }
 
-    /** How long the first batch that waits may linger. */
+    /** How much longer the first waiting batch may linger. */
     private long nanosUntilDue() {
         ProducerBatch first = waiting.peekFirst();
         if (first == null) {

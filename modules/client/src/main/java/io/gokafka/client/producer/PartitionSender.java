@@ -21,21 +21,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the batches of one partition, in order and each once.
+ * Sends one partition's batches in order and exactly once.
  *
- * <p>Several batches are in flight as long as all goes well. After a failure it waits until nothing is in flight, finds the
- * leader, and sends again from the oldest batch on, one at a time until one is acknowledged: so nothing is ever sent to a new
- * leader while an old one may still append, and a broker that knows nothing of the producer never sees a gap.
+ * <p>Several batches are in flight as long as nothing fails. After a failure, the sender waits until nothing is in flight, finds the
+ * leader, and resends from the oldest batch, one at a time until one is acknowledged. So nothing is sent to a new leader while an old one
+ * may still append, and a broker that does not know the producer never sees a gap.
  *
- * <p>A thread of its own; see {@link PartitionQueue} for what it shares with others.
+ * <p>It runs on its own thread; see {@link PartitionQueue} for the state that it shares.
  */
 final class PartitionSender implements Runnable {
     private static final long TOPIC_GONE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The broker is to answer that the time is up; only if it does not, the client gives up. */
+    /** Extra time for the broker to report a timeout itself, before the client gives up. */
     private static final Duration ANSWER_GRACE = Duration.ofMillis(250);
 
-    /** Hints are followed at once, unless brokers name each other in turn. */
+    /** Leader hints are followed immediately, unless brokers keep pointing at each other. */
     private static final int MAX_HINTS = 3;
 
     private final TopicPartition partition;
@@ -71,12 +71,12 @@ final class PartitionSender implements Runnable {
     public void run() {
         try {
             while (act(queue.next(isPipelined()))) {
-                // one step after the other
+                // keep taking steps
             }
         } catch (InterruptedException e) {
-            throw Blocking.interrupted("records to send"); // nobody has a reference to this thread
+            throw Blocking.interrupted("records to send"); // nothing else references this thread
         } catch (RuntimeException | Error e) {
-            // A defect, or no memory: what depends on this thread must not wait for ever.
+            // After a bug or an out-of-memory error, whatever depends on this thread must not wait forever.
             queue.abort().forEach(batch -> settle(batch, new IllegalStateException("the sender thread failed", e)));
             throw e;
         }
@@ -99,7 +99,7 @@ final class PartitionSender implements Runnable {
         return isPlain() || (numbering != null && numbering.isProven());
     }
 
-    /** Without acknowledgement there is nothing to retry, and no use for sequence numbers. */
+    /** Without acknowledgements there are no retries, and so no need for sequence numbers. */
     private boolean isPlain() {
         return shared.config().acks() == Acks.NONE;
     }
@@ -146,7 +146,7 @@ final class PartitionSender implements Runnable {
                     shared.transaction().isPresent());
         }
         if (numbering.isBroken()) {
-            numbering.renew(); // nothing is in flight: a broken numbering is not pipelined
+            numbering.renew(); // nothing is in flight, because a broken sequence is not pipelined
         }
         numbering.number(batch);
     }
@@ -200,7 +200,7 @@ final class PartitionSender implements Runnable {
         }
     }
 
-    /** Whether the batch will be sent again; else it has failed for good. */
+    /** Whether the batch will be resent, as opposed to having failed permanently. */
     private boolean goOn(ProducerBatch batch, Failure failure) {
         Recovery recovery = Recovery.of(situation(batch, failure.code()));
         if (recovery == Recovery.GIVE_UP) {
@@ -240,7 +240,7 @@ final class PartitionSender implements Runnable {
         }
         if (target != null && Outcomes.asksForAnother(failure.code())) {
             shared.cluster().failed(partition, target, failure);
-            shared.cluster().refreshInBackground(); // for the next one
+            shared.cluster().refreshInBackground(); // for the next batch
         }
         settle(batch, Reasons.of(partition, batch, failure, target));
     }
@@ -262,11 +262,11 @@ final class PartitionSender implements Runnable {
             }
             queue.sentBefore().forEach(numbering::number);
         } catch (RequestException e) {
-            failures++; // it is refused again, and then tried again
+            failures++; // the batch is rejected again, and then retried
         }
     }
 
-    /** Finds out who leads now, and pauses unless there is news. */
+    /** Looks up the current leader, and backs off unless it has changed. */
     private void findLeader(Failure failure) {
         failures++;
         lastFailure = failure;
@@ -288,7 +288,7 @@ final class PartitionSender implements Runnable {
         }
     }
 
-    /** A leader that was cut off does not answer: what it has is abandoned as soon as another one is known. */
+    /** An isolated leader does not respond, so its requests are abandoned as soon as another leader is known. */
     private void checkLeader() {
         shared.cluster().refresh();
         Leader asked = target;

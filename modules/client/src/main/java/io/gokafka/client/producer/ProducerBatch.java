@@ -19,10 +19,10 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of one partition that travel together, with the same boundaries however often they are sent.
+ * Records for one partition that are sent together, with the same boundaries on every retry.
  *
- * <p><b>Threading.</b> Guarded by the queue's lock while records are added; then it belongs to the partition's sender, except for
- * the attempt and its answer, which the lock guards for ever.
+ * <p><b>Threading.</b> Guarded by the queue's lock while records are added. After that it belongs to the partition's sender, except for the
+ * attempt and its outcome, which the lock always guards.
  */
 final class ProducerBatch {
     private final RecordBatchBuilder builder;
@@ -35,7 +35,7 @@ final class ProducerBatch {
     private long[] timestamps = new long[16];
     private long charged;
 
-    /** The batch as it is sent; each attempt gets a copy, because the bytes given to a broker are the broker's. */
+    /** The encoded batch. Each attempt gets a copy, because a broker takes ownership of the bytes. */
     private @Nullable RecordBatch encoded;
 
     private boolean numbered;
@@ -46,7 +46,7 @@ final class ProducerBatch {
     private int refusals;
     private @Nullable Answer answer;
 
-    /** An empty batch that is full at a limit, in bytes. */
+    /** Creates an empty batch with a size limit in bytes. */
     ProducerBatch(int capacity, int limit, Compression compression, Deadline deadline) {
         this.compression = compression;
         this.builder = new RecordBatchBuilder(capacity);
@@ -78,7 +78,7 @@ final class ProducerBatch {
         return builder.sizeInBytes();
     }
 
-    /** Bytes taken of the producer's budget. */
+    /** The bytes charged to the producer's buffer. */
     long charged() {
         return charged;
     }
@@ -87,18 +87,18 @@ final class ProducerBatch {
         return deadline;
     }
 
-    /** Since when there is a first record, as {@link System#nanoTime}. */
+    /** The {@link System#nanoTime} of its first record. */
     long createdAt() {
         return createdAt;
     }
 
-    // ---- as it is sent: for the sender
+    // ---- encoding, for the sender
 
     boolean isNumbered() {
         return numbered;
     }
 
-    /** Gives it an identity and a sequence number in the log of a topic, or others than before. */
+    /** Assigns or replaces its producer identity and sequence number for a topic's log. */
     void number(long producerId, short epoch, int sequence, int ofTopic, boolean transactional) {
         RecordBatchBuilder source = encoded == null ? builder : rebuilt(encoded);
         source.producer(producerId, epoch, sequence);
@@ -108,11 +108,11 @@ final class ProducerBatch {
         encoded = RewrittenBatch.compressedIfSmaller(source.build(), compression);
         numbered = true;
         topic = ofTopic;
-        uncertain = false; // whoever gives it another number knows that it is not in the log
+        uncertain = false; // a batch is only renumbered when it is known not to be in the log
         refusals = 0;
     }
 
-    /** For which of the topics that had the name it was numbered; -1 when that is not known. */
+    /** The index of the topic, among those that have had the name, that it was numbered for; -1 if unknown. */
     int topic() {
         return topic;
     }
@@ -120,28 +120,28 @@ final class ProducerBatch {
     /** A copy of the bytes, for one attempt. */
     RecordBatch copy() {
         if (encoded == null) {
-            encoded = RewrittenBatch.compressedIfSmaller(builder.build(), compression); // without an identity
+            encoded = RewrittenBatch.compressedIfSmaller(builder.build(), compression); // without a producer identity
         }
         ByteBuffer copy = ByteBuffer.allocate(encoded.sizeInBytes()).put(encoded.buffer());
         return RecordBatch.at(copy.flip());
     }
 
-    /** Whether an attempt may have been carried out though it failed. */
+    /** Whether a failed attempt may nevertheless have taken effect. */
     boolean isUncertain() {
         return uncertain;
     }
 
-    /** False if the transport has said of every attempt that it was not sent. Only for messages. */
+    /** False if the transport reported every attempt as unsent. Used only in messages. */
     boolean mayHaveLeft() {
         return attemptsNeverSent < attempts;
     }
 
-    /** Counts that a broker refused it for its sequence number; returns how often so far. */
+    /** Counts a rejection of its sequence number, and returns the total so far. */
     int refused() {
         return ++refusals;
     }
 
-    /** Completes the futures: the records begin at this place. */
+    /** Completes the futures, with the records starting at this position. */
     void succeed(TopicPartition partition, Answer.Appended place) {
         for (int i = 0; i < futures.size(); i++) {
             long offset = place.baseOffset() < 0 ? -1 : place.baseOffset() + i;
@@ -162,20 +162,20 @@ final class ProducerBatch {
         return settled;
     }
 
-    // ---- the attempt: under the queue's lock
+    // ---- the current attempt, under the queue's lock
 
-    /** Begins an attempt; returns its number. */
+    /** Starts an attempt, and returns its number. */
     int begin() {
         answer = null;
         return ++attempts;
     }
 
-    /** How many attempts there were so far; the number of the last one. */
+    /** The number of attempts so far, which is also the number of the last one. */
     int attempts() {
         return attempts;
     }
 
-    /** Takes the answer to an attempt; that to an earlier one, or a second one, is ignored. */
+    /** Records an attempt's outcome, ignoring duplicates and those of earlier attempts. */
     boolean answered(int attempt, Answer given) {
         if (attempt != attempts || answer != null) {
             return false;
@@ -188,7 +188,7 @@ final class ProducerBatch {
         return true;
     }
 
-    /** What came of the last attempt, once it is known. */
+    /** The outcome of the last attempt, once it is known. */
     Optional<Answer> answer() {
         return Optional.ofNullable(answer);
     }

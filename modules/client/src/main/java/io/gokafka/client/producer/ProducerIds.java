@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identities of an idempotent producer. All its partitions begin with the same one, as sequence numbers and epochs are counted for
- * each partition; one that has no epoch left, or was fenced, gets one of its own.
+ * Obtains an idempotent producer's identities. All of its partitions start with the same one, since sequence numbers and epochs are counted
+ * per partition. A partition that runs out of epochs, or is fenced, gets its own.
  *
- * <p><b>Failures.</b> Throws {@link RequestException}; ask again when it is retriable.
+ * <p><b>Failures.</b> Methods throw {@link RequestException}, and can be called again if it is retriable.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class ProducerIds {
     private final Caller caller;
@@ -26,25 +26,25 @@ final class ProducerIds {
     private final Object lock = new Object();
     private @Nullable CompletableFuture<InitProducer.Result> shared;
 
-    /** Identities, each asked for within a time. */
+    /** @param timeout the timeout for each request for an identity */
     ProducerIds(Caller caller, Duration timeout) {
         this.caller = caller;
         this.timeout = timeout;
     }
 
-    /** The identity of a transactional producer, which its coordinator gives and nobody else. */
+    /** Uses a transactional producer's identity, which only its coordinator can assign. */
     static ProducerIds of(Caller caller, ProducerIdentity producer) {
         ProducerIds ids = new ProducerIds(caller, Duration.ZERO);
         ids.shared = CompletableFuture.completedFuture(new InitProducer.Result(producer.id(), producer.epoch()));
         return ids;
     }
 
-    /** The one that all partitions begin with. */
+    /** The identity that all partitions start with. */
     InitProducer.Result shared() {
         return Blocking.await(sharedFuture(), "a producer ID");
     }
 
-    /** One that was never given before. */
+    /** A new, unused identity. */
     InitProducer.Result fresh() {
         try {
             return caller.ask(new InitProducer(), Deadline.in(timeout));
@@ -53,7 +53,7 @@ final class ProducerIds {
         }
     }
 
-    /** Asked for on a thread of its own, so that partitions which wait for it wait side by side. */
+    /** Requested on a separate thread, so that all partitions can wait for it concurrently. */
     private CompletableFuture<InitProducer.Result> sharedFuture() {
         synchronized (lock) {
             if (shared == null || shared.isCompletedExceptionally()) {

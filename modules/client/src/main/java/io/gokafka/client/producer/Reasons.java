@@ -9,11 +9,11 @@ import io.gokafka.client.cluster.Leader;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a batch was not sent. */
+/** Explains why a batch could not be sent. */
 final class Reasons {
     private Reasons() {}
 
-    /** What its futures fail with. */
+    /** The exception with which its futures fail. */
     static RuntimeException of(
             TopicPartition partition, ProducerBatch batch, Failure failure, @Nullable Leader lastAsked) {
         String doubt = batch.isUncertain() && batch.mayHaveLeft() ? "; its records may still have been written" : "";

@@ -3,32 +3,32 @@ package io.gokafka.client.producer;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.ErrorCode;
 
-/** How to go on after the oldest batch of a partition has failed, and nothing of the partition is in flight: a pure decision. */
+/** A pure decision on how to continue after a partition's oldest batch has failed and nothing is in flight. */
 enum Recovery {
-    /** Send it again, with the same sequence number, and those behind it after it. */
+    /** Resend it with the same sequence number, followed by the later batches. */
     RETRY,
-    /** Neither it nor anything behind it is in the log: send all in the next epoch. */
+    /** Neither it nor any later batch is in the log, so send them all in the next epoch. */
     RENUMBER,
-    /** The same, but the broker knows a later epoch: send all under a new identity. */
+    /** Like {@link #RENUMBER}, but under a new identity, because the broker knows a later epoch. */
     REPLACE,
     /** Fail its futures. */
     GIVE_UP;
 
-    /** After so many refusals, from brokers found anew each time, what the sequence follows on is lost for good. */
+    /** After this many rejections, each after a new leader lookup, the batch's predecessor is considered permanently lost. */
     static final int MANY_REFUSALS = 5;
 
     /**
-     * What is known of the failure.
+     * What is known about the failure.
      *
-     * @param code the failure
-     * @param acks what the producer waits for
+     * @param code the error code
+     * @param acks the producer's acknowledgement level
      * @param expired whether the delivery timeout has passed
      * @param topicIsGone whether the topic has been unknown for a while
-     * @param uncertain whether an attempt with an unknown outcome was made
-     * @param isOfOldTopic whether the topic was deleted since it was numbered, and there is another one of the name
-     * @param gapBefore whether a batch before it has failed for good
-     * @param refusals how often it was refused for its sequence number
-     * @param transactional whether it belongs to a transaction, which has one epoch
+     * @param uncertain whether any attempt had an unknown outcome
+     * @param isOfOldTopic whether the topic was re-created after the batch was numbered
+     * @param gapBefore whether an earlier batch has failed permanently
+     * @param refusals how often its sequence number was rejected
+     * @param transactional whether it belongs to a transaction, which has a fixed epoch
      */
     record Situation(
             ErrorCode code,
@@ -56,8 +56,8 @@ enum Recovery {
     }
 
     /**
-     * The broker does not have what the batch must follow. A batch whose outcome was never unknown is not in the log; then
-     * nothing behind it is either, as a broker takes sequences without gaps only.
+     * The broker does not have the batch's predecessor. A batch whose outcome was never uncertain is not in the log, and then neither is
+     * any later one, because a broker accepts no gaps in the sequence.
      */
     private static Recovery refused(Situation s) {
         if (!s.uncertain) {
@@ -66,12 +66,10 @@ enum Recovery {
         if (s.gapBefore || s.code == ErrorCode.PRODUCER_FENCED) {
             return GIVE_UP;
         }
-        // With acks=leader, a new leader may lack what the old one had acknowledged. By Raft's log matching it then
-        // lacks this
-        // batch as well, and the old leader's copy will be truncated. With acks=all that cannot be: do not risk a
-        // duplicate.
-        // Unless the topic is another one: the old log is gone with all that may have been in it. That, too, has to be
-        // told again and again, as a broker that is behind takes the old topic for the present one.
+        // With acks=leader, a new leader may lack what the old one acknowledged. By Raft's log matching it then lacks this batch too, and
+        // the old leader's copy will be truncated. With acks=all that cannot happen, so do not risk a duplicate, unless the topic was
+        // re-created and the old log is gone along with anything in it. That too must be reported repeatedly, because a lagging broker
+        // mistakes the old topic for the current one.
         boolean isLost = s.acks == Acks.LEADER || s.isOfOldTopic;
         return isLost && s.refusals >= MANY_REFUSALS ? RENUMBER : RETRY;
     }

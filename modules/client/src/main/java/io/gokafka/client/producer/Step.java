@@ -1,19 +1,19 @@
 package io.gokafka.client.producer;
 
-/** What the sender of a partition has to do next. */
+/** What a partition's sender must do next. */
 sealed interface Step {
-    /** Send this batch; it is in flight from now on. */
+    /** Send this batch, which now counts as in flight. */
     record Transmit(ProducerBatch batch) implements Step {}
 
-    /** The oldest batch is in the log: complete its futures. */
+    /** The oldest batch is in the log, so complete its futures. */
     record Acknowledge(ProducerBatch batch, Answer.Appended place) implements Step {}
 
-    /** The oldest batch has failed and nothing is in flight any more: decide how to go on with those that wait. */
+    /** The oldest batch has failed and nothing is in flight, so decide how to continue with the waiting ones. */
     record Recover() implements Step {}
 
-    /** Nothing was answered for a while: see whether there is another leader. */
+    /** There has been no response for a while, so check for a new leader. */
     record CheckLeader() implements Step {}
 
-    /** All is sent and the producer is closed. */
+    /** Everything has been sent, and the producer is closed. */
     record Stop() implements Step {}
 }

@@ -5,10 +5,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The partition for records of one topic that have no key: the same one until a batch is full, then another one at random among
- * those with a leader, so that batches fill (KIP-480).
+ * Chooses the partition for a topic's keyless records. To fill batches, it sticks to one partition until a batch is full, and then picks
+ * another at random among those with a leader (KIP-480).
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class StickyPartition {
     private final RandomGenerator random;
@@ -21,7 +21,7 @@ final class StickyPartition {
         this.batchSize = batchSize;
     }
 
-    /** The partition for a record of so many bytes. */
+    /** The partition for a record of this size in bytes. */
     synchronized int next(TopicView topic, int size) {
         bytes += size;
         if (bytes > batchSize || current < 0 || current >= topic.partitions()) {

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The queues of one topic's partitions, made on first use.
+ * The queues of one topic's partitions, created on first use.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 final class TopicQueues {
     private final String topic;

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The transactional producer: begins one transaction after the other. */
+/** The transactional producer implementation, which runs one transaction at a time. */
 public final class DefaultTransactionalProducer implements TransactionalProducer {
     private final String name;
     private final ProducerConfig sending;
@@ -28,7 +28,7 @@ public final class DefaultTransactionalProducer implements TransactionalProducer
     private @Nullable OpenTransaction last;
     private boolean closed;
 
-    /** A producer that has taken over from earlier instances; {@code onClose} is told when it has ended. */
+    /** Creates a producer that fences its earlier instances, and calls {@code onClose} once it is closed. */
     public DefaultTransactionalProducer(
             TransactionConfig config,
             ClientConfig client,
@@ -62,7 +62,7 @@ public final class DefaultTransactionalProducer implements TransactionalProducer
         try {
             return begin(Optional.of(read));
         } catch (RuntimeException e) {
-            read.aborted(); // what the last poll returned is not processed
+            read.aborted(); // the last poll's records have not been processed
             throw e;
         }
     }

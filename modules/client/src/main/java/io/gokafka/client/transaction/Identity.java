@@ -17,21 +17,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * What a transactional producer is to its coordinator: an id, and an epoch that is another one for each transaction.
+ * A transactional producer's identity at its coordinator: an ID, and an epoch that changes with each transaction.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 final class Identity {
     private final TransactionConfig config;
     private final Caller caller;
 
-    /** What it was in the last transaction. */
+    /** The identity in the last transaction. */
     private Optional<ProducerIdentity> last = Optional.empty();
 
-    /** What it is in the next one, as soon as that is known. */
+    /** The identity for the next transaction, once it is known. */
     private CompletableFuture<ProducerIdentity> next;
 
-    /** Asks in the background to take over from earlier instances. */
+    /** Starts fencing earlier instances in the background. */
     Identity(TransactionConfig config, Caller caller) {
         this.config = config;
         this.caller = caller;
@@ -39,9 +39,9 @@ final class Identity {
     }
 
     /**
-     * What it is in the next transaction; waits until that is known.
+     * The identity for the next transaction, waiting until it is known.
      *
-     * @throws ProducerFencedException when a newer instance has taken over
+     * @throws ProducerFencedException if a newer instance has taken over
      */
     CommitOffsets.InTransaction next() {
         if (next.isCompletedExceptionally()) {
@@ -52,19 +52,19 @@ final class Identity {
         return new CommitOffsets.InTransaction(new TransactionRef(config.transactionalId(), true), identity);
     }
 
-    /** Ends the last transaction; throws as {@link Caller} does. */
+    /** Ends the last transaction, and throws like {@link Caller}. */
     void end(boolean commits, Deadline deadline) {
         EndTransaction request = new EndTransaction(config.transactionalId(), last.orElseThrow(), commits, true);
         EndTransaction.Result ended = caller.ask(request, deadline);
         next = CompletableFuture.completedFuture(ended.producer());
     }
 
-    /** Asks in the background for another epoch; the coordinator aborts what is open before. */
+    /** Requests a new epoch in the background, which makes the coordinator abort any open transaction first. */
     void renew() {
         next = ask();
     }
 
-    /** Throws when a newer instance has taken over; waits until that is known, or cannot be found out. */
+    /** Throws if a newer instance has taken over. Waits until that is known, or turns out to be undeterminable. */
     void checkCurrent() {
         try {
             answer();

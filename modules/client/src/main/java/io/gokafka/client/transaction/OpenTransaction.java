@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction, with a sender of its own, so that nothing of it can get into the next. */
+/** One transaction. It has its own producer, so that none of its records can leak into the next one. */
 final class OpenTransaction implements Transaction {
     /** How long an abort waits for the coordinator. Afterwards the next transaction aborts this one, or its timeout does. */
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(5);
@@ -34,14 +34,14 @@ final class OpenTransaction implements Transaction {
     private final Optional<ReadInTransaction> read;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Whether brokers may have heard of it. */
+    /** Whether the brokers may know about it. */
     private volatile boolean isBegun;
 
     private volatile State state = State.OPEN;
 
     private enum State {
         OPEN,
-        /** The coordinator was asked to commit it, and has not answered. */
+        /** The coordinator was asked to commit it, and has not responded. */
         UNKNOWN,
         ENDED
     }
@@ -109,7 +109,7 @@ final class OpenTransaction implements Transaction {
             state = State.UNKNOWN;
             try {
                 identity.end(true, caller.operation());
-            } catch (RequestException e) { // a refusal: it does not take effect
+            } catch (RequestException e) { // the commit was rejected, so it has no effect
                 throw aborted(e);
             }
         }
@@ -133,7 +133,7 @@ final class OpenTransaction implements Transaction {
         }
     }
 
-    /** Aborts because of a failure. A refusal because of a newer epoch may also mean that the time was over. */
+    /** Aborts after a failure. A rejection for a stale epoch may also mean that the transaction timed out. */
     private TransactionAbortedException aborted(Throwable why) {
         undo();
         identity.checkCurrent();
@@ -160,9 +160,9 @@ final class OpenTransaction implements Transaction {
         }
     }
 
-    /** An interrupt counts only afterwards: otherwise the transaction would stay open until its timeout. */
+    /** Defers any interrupt, since the transaction would otherwise stay open until its timeout. */
     private void undo() {
-        boolean isUndecided = state == State.UNKNOWN; // the refusal may be that of a repetition
+        boolean isUndecided = state == State.UNKNOWN; // it may have been a retry that was rejected
         state = State.ENDED;
         boolean interrupted = Thread.interrupted();
         try {
