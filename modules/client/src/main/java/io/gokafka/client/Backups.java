@@ -101,9 +101,6 @@ public final class Backups {
 
     /** Starts a restore, and returns the backup being restored. */
     public Backup restore(RestoreBackup request) {
-        if (request.hasExtendedOptions()) {
-            var _ = checkRestore(request); // fails while any broker would ignore the options
-        }
         return caller.askWithLongTimeout(request, _ -> Optional.empty()).backup();
     }
 

@@ -33,7 +33,8 @@ public record ProducerRecord(
         byte @Nullable [] value,
         List<Header> headers,
         OptionalLong timestamp) {
-    // Declared in full, because javac drops the annotations on a compact constructor's parameters, and callers could then not pass null.
+    // Declared in full, because javac drops the annotations on a compact constructor's parameters, and callers could
+    // then not pass null.
     public ProducerRecord(
             String topic,
             OptionalInt partition,

@@ -92,7 +92,7 @@ final class RedriveCheck {
             return caller.ask(new FindHiddenReaders(topic)).found();
         } catch (RequestException e) {
             // A user without write permission can only do a dry run.
-            if (e.code() == ErrorCode.UNSUPPORTED || e.code() == ErrorCode.TOPIC_DENIED) {
+            if (e.code() == ErrorCode.TOPIC_DENIED) {
                 return false;
             }
             throw e;

@@ -75,7 +75,8 @@ final class RedriveRun {
         if (redrive.isDryRun()) {
             readAll(source, (_, _) -> {});
         } else {
-            // The producer is created first because it fences any earlier redrive, so the progress read afterward is final.
+            // The producer is created first because it fences any earlier redrive, so the progress read afterward is
+            // final.
             try (TransactionalProducer producer = client.transactionalProducer(
                     TransactionConfig.of(redrive.progressGroup()).withProducer(COMPRESSING))) {
                 readAll(source, (records, progress) -> commit(producer, records, progress));

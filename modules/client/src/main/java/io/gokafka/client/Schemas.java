@@ -15,7 +15,6 @@ import io.gokafka.api.request.ListSchemaVersions;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.RegisterSchema;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
@@ -56,17 +55,7 @@ public final class Schemas {
 
     /** Registers a schema with normalization or an explicit ID, version and GUID; see {@link RegisterSchema}. */
     public RegisterSchema.Result register(RegisterSchema request) {
-        RegisterSchema.Result done = caller.ask(request);
-        boolean needsLevel = !request.schema().metadata().isEmpty()
-                || (request.id() != 0 && request.guid().isPresent());
-        if (needsLevel && done.version().guid().isEmpty()) {
-            throw new RequestException(
-                    ErrorCode.UNSUPPORTED,
-                    "a broker running an older version registered the schema as ID "
-                            + done.version().id()
-                            + " without its metadata and GUID: upgrade all brokers, then register the schema again");
-        }
-        return done;
+        return caller.ask(request);
     }
 
     /** Whether the subject's compatibility level allows a schema as the next version. Changes nothing. */

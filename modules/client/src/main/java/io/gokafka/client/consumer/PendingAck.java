@@ -40,7 +40,7 @@ record PendingAck(
 
     /** A group may forbid renewals, which must not fail the acknowledgements of other records. */
     boolean goesWith(PendingAck other) {
-        return isUnseen == other.isUnseen && (type == AcknowledgeType.RENEW) == (other.type == AcknowledgeType.RENEW);
+        return (type == AcknowledgeType.RENEW) == (other.type == AcknowledgeType.RENEW);
     }
 
     /** Completes the receipts on another thread, because the application's callbacks may block. */

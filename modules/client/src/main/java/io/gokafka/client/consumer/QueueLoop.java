@@ -199,15 +199,7 @@ final class QueueLoop implements Runnable {
 
     private void giveBack(HeldRecord record) {
         givingBack++;
-        var _ = record.giveBack()
-                .thenAccept(receipt -> mailbox.post(() -> {
-                    givingBack--;
-                    if (receipt.failure()
-                            .filter(why -> why.code() == ErrorCode.INVALID_REQUEST)
-                            .isPresent()) {
-                        receivers.keep(record);
-                    }
-                }));
+        var _ = record.giveBack().thenRun(() -> mailbox.post(() -> givingBack--));
     }
 
     private void route(long now) {

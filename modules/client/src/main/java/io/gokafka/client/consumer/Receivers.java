@@ -21,9 +21,6 @@ final class Receivers {
     private final Deque<Call> calls = new ArrayDeque<>();
     private final Deque<HeldRecord> records = new ArrayDeque<>();
 
-    /** Records of an earlier broker, which does not take them back. They wait for the next call. */
-    private final Deque<HeldRecord> refused = new ArrayDeque<>();
-
     private @Nullable RuntimeException toReport;
     private @Nullable Deadline outageReportedAt;
 
@@ -53,11 +50,6 @@ final class Receivers {
         return unwanted;
     }
 
-    /** Keeps an unwanted record that its broker has refused. */
-    void keep(HeldRecord record) {
-        refused.add(record);
-    }
-
     /** How many records the waiting threads want. */
     int demand() {
         return Math.clamp(calls.stream().mapToLong(Call::maxRecords).sum(), 0, Integer.MAX_VALUE);
@@ -68,9 +60,6 @@ final class Receivers {
         calls.removeIf(call -> call.result().isDone());
         if (calls.isEmpty()) {
             return false;
-        }
-        while (!refused.isEmpty()) {
-            records.addFirst(refused.removeLast());
         }
         records.removeIf(record -> record.lockLeft().isZero()); // another member may have it by now
         boolean hasServed = false;

@@ -66,9 +66,12 @@ enum Recovery {
         if (s.gapBefore || s.code == ErrorCode.PRODUCER_FENCED) {
             return GIVE_UP;
         }
-        // With acks=leader, a new leader may lack what the old one acknowledged. By Raft's log matching it then lacks this batch too, and
-        // the old leader's copy will be truncated. With acks=all that cannot happen, so do not risk a duplicate, unless the topic was
-        // re-created and the old log is gone along with anything in it. That too must be reported repeatedly, because a lagging broker
+        // With acks=leader, a new leader may lack what the old one acknowledged. By Raft's log matching it then lacks
+        // this batch too, and
+        // the old leader's copy will be truncated. With acks=all that cannot happen, so do not risk a duplicate, unless
+        // the topic was
+        // re-created and the old log is gone along with anything in it. That too must be reported repeatedly, because a
+        // lagging broker
         // mistakes the old topic for the current one.
         boolean isLost = s.acks == Acks.LEADER || s.isOfOldTopic;
         return isLost && s.refusals >= MANY_REFUSALS ? RENUMBER : RETRY;
