@@ -45,17 +45,6 @@ public record ClientConfig(
                 "maxBackoff " + maxBackoff + " must not be less than minBackoff " + minBackoff);
     }
 
-    /** Without security. */
-    public ClientConfig(
-            List<HostPort> bootstrapServers,
-            String clientId,
-            Duration requestTimeout,
-            Duration operationTimeout,
-            Duration minBackoff,
-            Duration maxBackoff) {
-        this(bootstrapServers, clientId, requestTimeout, operationTimeout, minBackoff, maxBackoff, Optional.empty());
-    }
-
     /**
      * The defaults: a request timeout of 10 s, an operation timeout of 30 s, and a backoff of 20 to 250 ms.
      *
@@ -73,7 +62,8 @@ public record ClientConfig(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(30),
                 Duration.ofMillis(20),
-                Duration.ofMillis(250));
+                Duration.ofMillis(250),
+                Optional.empty());
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads records, either from manually assigned partitions or as a member of a group that divides up the partitions of its topics.
@@ -117,9 +116,7 @@ public interface Consumer extends AutoCloseable {
     long position(TopicPartition partition);
 
     /** The {@link #position} of each assigned partition whose position is known. Does not block. */
-    default Map<TopicPartition, Long> knownPositions() {
-        return assignment().stream().collect(Collectors.toMap(partition -> partition, this::position));
-    }
+    Map<TopicPartition, Long> knownPositions();
 
     /**
      * Commits if auto-commit is enabled, and leaves the group, within a few seconds at most. Failures are not reported, since the group

@@ -36,32 +36,6 @@ public record ConsumerConfig(
         Duration rebalanceTimeout,
         ReadFrom readFrom,
         Isolation isolation) {
-    /** One that reads all records, whatever becomes of their transactions. */
-    public ConsumerConfig(
-            Optional<String> group,
-            StartFrom startFrom,
-            boolean autoCommit,
-            Duration autoCommitInterval,
-            int maxPollRecords,
-            int fetchMaxBytes,
-            int partitionMaxBytes,
-            Duration fetchMaxWait,
-            Duration rebalanceTimeout,
-            ReadFrom readFrom) {
-        this(
-                group,
-                startFrom,
-                autoCommit,
-                autoCommitInterval,
-                maxPollRecords,
-                fetchMaxBytes,
-                partitionMaxBytes,
-                fetchMaxWait,
-                rebalanceTimeout,
-                readFrom,
-                Isolation.READ_UNCOMMITTED);
-    }
-
     public ConsumerConfig {
         Require.positive("autoCommitInterval", autoCommitInterval);
         Require.inRange("maxPollRecords", maxPollRecords, 1, Integer.MAX_VALUE);
@@ -86,7 +60,8 @@ public record ConsumerConfig(
                 1 << 20,
                 Duration.ofMillis(500),
                 Duration.ofSeconds(60),
-                ReadFrom.LEADER);
+                ReadFrom.LEADER,
+                Isolation.READ_UNCOMMITTED);
     }
 
     /** A copy that uses a consumer group. */

@@ -45,25 +45,20 @@ public record ProducerConfig(
         var _ = RecordCodecs.compress(compression, ByteBuffer.allocate(1));
     }
 
-    /** Without compression. */
-    public ProducerConfig(
-            Acks acks,
-            Duration linger,
-            int batchSize,
-            Duration deliveryTimeout,
-            long bufferMemory,
-            int maxInFlight,
-            int maxRecordBytes) {
-        this(acks, linger, batchSize, deliveryTimeout, bufferMemory, maxInFlight, maxRecordBytes, Compression.NONE);
-    }
-
     /**
      * The defaults: {@link Acks#ALL}, a linger of 2 ms, 256 KiB batches, a delivery timeout of 2 minutes, a 32 MiB buffer and 5 batches in
      * flight per partition. Records may be as large as the buffer, since the broker enforces each topic's {@code max.message.bytes}.
      */
     public static ProducerConfig defaults() {
         return new ProducerConfig(
-                Acks.ALL, Duration.ofMillis(2), 256 << 10, Duration.ofMinutes(2), 32L << 20, 5, 32 << 20);
+                Acks.ALL,
+                Duration.ofMillis(2),
+                256 << 10,
+                Duration.ofMinutes(2),
+                32L << 20,
+                5,
+                32 << 20,
+                Compression.NONE);
     }
 
     /** A copy with a different acknowledgement level. */

@@ -30,11 +30,6 @@ public final class Tiering {
         return caller.ask(new DescribeTiering(topic, true));
     }
 
-    /** Lets the cluster delete the objects that it has kept since a recovery. Returns the number of the partitions that had kept objects. */
-    public int resumeDeletion() {
-        return resumeAllDeletion().partitions();
-    }
-
     /** Lets the cluster delete the objects that it has retained since a recovery; see {@link ResumeTierDeletion}. */
     public ResumeTierDeletion.Result resumeAllDeletion() {
         return caller.askWithLongTimeout(new ResumeTierDeletion(), _ -> Optional.empty());

@@ -41,9 +41,7 @@ public interface Transaction extends AutoCloseable {
     void commitOffsets(String group, Map<TopicPartition, Long> offsets);
 
     /** Like {@link #commitOffsets}, for offsets with metadata. */
-    default void commitOffsetsWithMetadata(String group, Map<TopicPartition, CommittedOffset> offsets) {
-        throw new UnsupportedOperationException("this transaction does not support committing offsets with metadata");
-    }
+    void commitOffsetsWithMetadata(String group, Map<TopicPartition, CommittedOffset> offsets);
 
     /**
      * Waits for all records to be written, and commits the transaction. The commit is durable when this returns, and read-committed
