@@ -3,6 +3,7 @@ package io.gokafka.client.cluster;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.gokafka.client.cluster;
 
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

@@ -12,6 +12,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.client.ClientConfig;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.ClientConfig;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.gokafka.client.ClientConfig;
 import io.gokafka.client.ConsumerConfig;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

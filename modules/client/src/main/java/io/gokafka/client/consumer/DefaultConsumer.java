@@ -10,7 +10,7 @@ import io.gokafka.client.RebalanceListener;
 import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Caller;
 import io.gokafka.client.cluster.Cluster;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

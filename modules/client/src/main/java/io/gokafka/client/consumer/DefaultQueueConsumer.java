@@ -11,7 +11,7 @@ import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Blocking;
 import io.gokafka.client.cluster.Caller;
 import io.gokafka.client.cluster.Cluster;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Blocking;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

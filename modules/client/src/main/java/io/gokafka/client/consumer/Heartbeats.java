@@ -4,7 +4,7 @@ import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 

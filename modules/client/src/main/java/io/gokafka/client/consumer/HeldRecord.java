@@ -6,7 +6,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.client.ConsumerRecord;
 import io.gokafka.client.Delivery;
 import io.gokafka.client.Receipt;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,7 +42,7 @@ final class HeldRecord implements Delivery {
 
     @Override
     public Duration lockLeft() {
-        return Duration.ofNanos(Math.max(0, lockEnd.remainingNanos()));
+        return lockEnd.remaining();
     }
 
     /** How long the lock has been held. */

@@ -15,7 +15,7 @@ import io.gokafka.client.QueueConfig;
 import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Blocking;
 import io.gokafka.client.cluster.Cluster;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.gokafka.client.consumer;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.Delivery;
 import io.gokafka.client.OperationTimeoutException;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.gokafka.client.producer;
 
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Blocking;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 

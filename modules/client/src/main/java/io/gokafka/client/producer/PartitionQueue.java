@@ -3,7 +3,7 @@ package io.gokafka.client.producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.RecordMetadata;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

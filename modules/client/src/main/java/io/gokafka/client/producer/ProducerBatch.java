@@ -8,7 +8,7 @@ import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.RewrittenBatch;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.RecordMetadata;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

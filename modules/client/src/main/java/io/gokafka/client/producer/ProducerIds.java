@@ -7,7 +7,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.cluster.Blocking;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,7 @@ import io.gokafka.client.ProducerFencedException;
 import io.gokafka.client.TransactionConfig;
 import io.gokafka.client.cluster.Blocking;
 import io.gokafka.client.cluster.Caller;
-import io.gokafka.client.cluster.Deadline;
+import io.gokafka.common.time.Deadline;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
