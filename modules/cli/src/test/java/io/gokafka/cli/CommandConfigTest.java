@@ -57,10 +57,23 @@ class CommandConfigTest {
     }
 
     @Test
-    void latin1CommentsAndQuotesAreTaken() throws IOException {
-        String file = file("# f\u00fcr Tests\r\nbootstrap.servers=\"one:1\"\r\nsecurity.protocol='PLAINTEXT'\r\n");
+    void byteOrderMarkCrLfAndQuotesAreAccepted() throws IOException {
+        String file =
+                file("\ufeffbootstrap.servers=\"one:1\"\r\n# f\u00fcr Tests\r\nsecurity.protocol='PLAINTEXT'\r\n");
 
         assertEquals("[one:1]", servers("--command-config", file));
+    }
+
+    @Test
+    void fileThatIsNotUtf8IsRejectedWithItsLine() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("latin1.properties"),
+                "bootstrap.servers=one:1\n# f\u00fcr Tests\n",
+                StandardCharsets.ISO_8859_1);
+
+        Shell.Result result = shell.run("topics", "list", "--command-config", file.toString());
+
+        assertTrue(result.code() != 0 && result.err().contains("line 2 of " + file), result.err());
     }
 
     @Test
@@ -156,7 +169,6 @@ class CommandConfigTest {
     }
 
     private String file(String text) throws IOException {
-        return Files.writeString(folder.resolve("client.properties"), text, StandardCharsets.ISO_8859_1)
-                .toString();
+        return Files.writeString(folder.resolve("client.properties"), text).toString();
     }
 }

@@ -3,11 +3,12 @@ package io.gokafka.client;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileErrors;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.text.InvalidTextException;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -217,7 +218,9 @@ record KafkaProperties(Path file, Properties values) {
 
     private static String text(Path file) {
         try {
-            return TextLine.readAll(file).stream().map(TextLine::text).collect(Collectors.joining("\n"));
+            return TextFiles.read(file);
+        } catch (InvalidTextException e) {
+            throw new ConfigException(e.getMessage());
         } catch (IOException e) {
             throw new ConfigException(
                     Files.exists(file)
