@@ -21,6 +21,10 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-common</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
     <!-- A topic's compression.type makes the broker compress what this client has produced. -->
     <dependency>
       <groupId>io.gokafka</groupId>

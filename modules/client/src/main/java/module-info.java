@@ -7,6 +7,7 @@
 module io.gokafka.client {
     requires transitive io.gokafka.api;
     requires io.gokafka.common;
+    requires com.google.gson;
     requires static org.jspecify;
 
     exports io.gokafka.client;
