@@ -55,8 +55,10 @@ public final class GokafkaClient implements AutoCloseable {
         SplittableRandom seeds = new SplittableRandom();
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), seeds.split());
         connections = new Connections(transport, config.clientId(), config.bootstrapServers()::contains);
-        cluster = new Cluster(connections, config, provider.name(), backoff);
-        caller = new Caller(cluster, config, backoff);
+        cluster =
+                new Cluster(connections, config.bootstrapServers(), provider.name(), config.requestTimeout(), backoff);
+        caller = new Caller(
+                cluster, config.requestTimeout(), config.operationTimeout(), backoff, OperationTimeoutException::new);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.gokafka.client.cluster;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -16,16 +15,18 @@ final class Attempts {
     private final String what;
     private final Deadline deadline;
     private final Backoff backoff;
+    private final Caller.TimeoutFactory timeouts;
     private final long start = System.nanoTime();
     private int failures;
     private boolean uncertain;
     private long unknownTopicSince;
     private String told = "";
 
-    Attempts(String what, Deadline deadline, Backoff backoff) {
+    Attempts(String what, Deadline deadline, Backoff backoff, Caller.TimeoutFactory timeouts) {
         this.what = what;
         this.deadline = deadline;
         this.backoff = backoff;
+        this.timeouts = timeouts;
     }
 
     /** Whether a failed attempt may nevertheless have taken effect. */
@@ -77,9 +78,9 @@ final class Attempts {
         return now - unknownTopicSince >= UNKNOWN_TOPIC_GRACE_NANOS || deadline.passed();
     }
 
-    private OperationTimeoutException timeout(@Nullable String where, RequestException last) {
+    private RuntimeException timeout(@Nullable String where, RequestException last) {
         Duration spent = Duration.ofNanos(System.nanoTime() - start);
-        return new OperationTimeoutException(
+        return timeouts.create(
                 what + " timed out after " + spent.toMillis() + " ms and " + failures
                         + (failures == 1 ? " attempt; " : " attempts; ")
                         + (where == null ? "no broker was available" : "the last attempt went to " + where)

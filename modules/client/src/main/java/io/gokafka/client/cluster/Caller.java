@@ -11,7 +11,6 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
-import io.gokafka.client.ClientConfig;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,24 +25,39 @@ import java.util.function.UnaryOperator;
 /**
  * Routes a request to the right broker, and retries until it succeeds or times out.
  *
- * <p><b>Failures.</b> Each method throws {@link RequestException}, or {@link io.gokafka.client.OperationTimeoutException}.
+ * <p><b>Failures.</b> Each method throws {@link RequestException}, or an exception from the {@link TimeoutFactory}.
  *
  * <p><b>Threading.</b> Thread-safe.
  */
 public final class Caller {
+    /** Creates the exception for an operation that has run out of time. */
+    @FunctionalInterface
+    public interface TimeoutFactory {
+        RuntimeException create(String message, RequestException lastFailure);
+    }
+
     private final Cluster cluster;
-    private final ClientConfig config;
+    private final Duration requestTimeout;
+    private final Duration operationTimeout;
+    private final TimeoutFactory timeouts;
     private final Backoff backoff;
     private final Coordinators coordinators;
     private final Coordinators transactions;
 
     /** Creates a caller for a cluster. */
-    public Caller(Cluster cluster, ClientConfig config, Backoff backoff) {
+    public Caller(
+            Cluster cluster,
+            Duration requestTimeout,
+            Duration operationTimeout,
+            Backoff backoff,
+            TimeoutFactory timeouts) {
         this.cluster = cluster;
-        this.config = config;
+        this.requestTimeout = requestTimeout;
+        this.operationTimeout = operationTimeout;
+        this.timeouts = timeouts;
         this.backoff = backoff;
-        this.coordinators = Coordinators.ofGroups(cluster, config.requestTimeout());
-        this.transactions = Coordinators.ofTransactions(cluster, config.requestTimeout());
+        this.coordinators = Coordinators.ofGroups(cluster, requestTimeout);
+        this.transactions = Coordinators.ofTransactions(cluster, requestTimeout);
     }
 
     /** Sends a request to its {@linkplain Request#destination() destination}. */
@@ -58,18 +72,18 @@ public final class Caller {
      */
     public <R extends Response> R ask(Request<R> request, Function<Failure, Optional<R>> done) {
         Route route = route(request);
-        return retry(request, route, operation(), config.requestTimeout(), done);
+        return retry(request, route, operation(), requestTimeout, done);
     }
 
     /** Sends a long-running request, for which one attempt may use the whole operation timeout. */
     public <R extends Response> R askWithLongTimeout(Request<R> request, Function<Failure, Optional<R>> done) {
         Route route = route(request);
-        return retry(request, route, operation(), config.operationTimeout(), done);
+        return retry(request, route, operation(), operationTimeout, done);
     }
 
     /** Sends a request to its destination, within a deadline. */
     public <R extends Response> R ask(Request<R> request, Deadline deadline) {
-        return retry(request, route(request), deadline, config.requestTimeout(), _ -> Optional.empty());
+        return retry(request, route(request), deadline, requestTimeout, _ -> Optional.empty());
     }
 
     /**
@@ -78,7 +92,7 @@ public final class Caller {
      * @param ifRepeated corrects the response if an earlier attempt may have taken effect
      */
     public <R extends Response> R askNonIdempotent(Request<R> request, UnaryOperator<R> ifRepeated) {
-        return retry(request, route(request), operation(), config.requestTimeout(), _ -> Optional.empty(), ifRepeated);
+        return retry(request, route(request), operation(), requestTimeout, _ -> Optional.empty(), ifRepeated);
     }
 
     /** Sends a request to its destination once. */
@@ -94,7 +108,7 @@ public final class Caller {
 
     /** Sends a request to a specific broker, without retrying. */
     public <R extends Response> R broker(BrokerId id, Request<R> request) {
-        return cluster.connections().call(address(id), request, config.requestTimeout());
+        return cluster.connections().call(address(id), request, requestTimeout);
     }
 
     /** Sends a request to all live brokers in parallel. */
@@ -104,7 +118,7 @@ public final class Caller {
                     cluster.ask(new Metadata(List.of(), false, false)).brokers();
             List<CompletableFuture<R>> answers = brokers.stream()
                     .filter(BrokerInfo::alive)
-                    .map(b -> cluster.connections().send(address(b), request, config.requestTimeout()))
+                    .map(b -> cluster.connections().send(address(b), request, requestTimeout))
                     .toList();
             return answers.stream()
                     .map(answer -> Blocking.await(answer, "broker responses"))
@@ -166,12 +180,12 @@ public final class Caller {
 
     /** How long one attempt may take. */
     public Duration requestTimeout() {
-        return config.requestTimeout();
+        return requestTimeout;
     }
 
     /** The deadline of an operation that begins now. */
     public Deadline operation() {
-        return Deadline.in(config.operationTimeout());
+        return Deadline.in(operationTimeout);
     }
 
     private Route route(Request<?> request) {
@@ -197,7 +211,7 @@ public final class Caller {
     }
 
     private <T> T repeat(String what, Deadline deadline, Supplier<T> operation) {
-        Attempts attempts = new Attempts(what, deadline, backoff);
+        Attempts attempts = new Attempts(what, deadline, backoff, timeouts);
         while (true) {
             try {
                 return operation.get();
@@ -220,7 +234,7 @@ public final class Caller {
             Duration attempt,
             Function<Failure, Optional<R>> done,
             UnaryOperator<R> ifRepeated) {
-        Attempts attempts = new Attempts(request.getClass().getSimpleName(), deadline, backoff);
+        Attempts attempts = new Attempts(request.getClass().getSimpleName(), deadline, backoff, timeouts);
         while (true) {
             String where = null;
             try {

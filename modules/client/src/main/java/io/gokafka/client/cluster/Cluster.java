@@ -5,8 +5,6 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.client.ClientConfig;
-import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,13 +44,18 @@ public final class Cluster {
     private long refreshedAt;
 
     /** Creates a view that knows only the bootstrap servers. */
-    public Cluster(Connections connections, ClientConfig config, String endpoint, Backoff backoff) {
+    public Cluster(
+            Connections connections,
+            List<HostPort> bootstrap,
+            String endpoint,
+            Duration requestTimeout,
+            Backoff backoff) {
         this.connections = connections;
-        this.bootstrap = config.bootstrapServers();
+        this.bootstrap = bootstrap;
         this.endpoint = endpoint;
         this.cache = new MetadataCache(endpoint);
-        this.hedged = new HedgedAsk(connections, config.requestTimeout());
-        this.restNanos = Math.min(Deadline.nanosOf(config.minBackoff()), backoff.nanosAfter(1));
+        this.hedged = new HedgedAsk(connections, requestTimeout);
+        this.restNanos = backoff.nanosAfter(1);
         this.refreshedAt = System.nanoTime() - restNanos;
     }
 

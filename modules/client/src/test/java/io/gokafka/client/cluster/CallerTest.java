@@ -24,6 +24,7 @@ import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.fake.FakeCluster;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +94,12 @@ final class CallerTest {
 
     private static Caller caller(Connections connections, ClientConfig config) {
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), new SplittableRandom(1));
-        return new Caller(new Cluster(connections, config, "test", backoff), config, backoff);
+        return new Caller(
+                new Cluster(connections, config.bootstrapServers(), "test", config.requestTimeout(), backoff),
+                config.requestTimeout(),
+                config.operationTimeout(),
+                backoff,
+                OperationTimeoutException::new);
     }
 
     private final class Transport implements ClientTransport, ClientTransportProvider {

@@ -18,6 +18,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.client.ClientConfig;
+import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.Topics;
 import io.gokafka.client.cluster.Backoff;
 import io.gokafka.client.cluster.Caller;
@@ -75,7 +76,12 @@ public final class PassingClients implements AutoCloseable {
                 ClientConfig.of(addresses.bootstrap(Protocol.GRPC, random)).withOperationTimeout(TIMEOUT);
         connections = new Connections(Credentials.open(provider), "passing");
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), random);
-        caller = new Caller(new Cluster(connections, config, provider.name(), backoff), config, backoff);
+        caller = new Caller(
+                new Cluster(connections, config.bootstrapServers(), provider.name(), config.requestTimeout(), backoff),
+                config.requestTimeout(),
+                config.operationTimeout(),
+                backoff,
+                OperationTimeoutException::new);
     }
 
     /** The week in which a transactional id of this class was used. */

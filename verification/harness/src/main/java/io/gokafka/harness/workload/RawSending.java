@@ -48,7 +48,8 @@ final class RawSending implements Sending {
         random = new Random(name.hashCode());
         connections = new Connections(Credentials.open(provider), name);
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), random);
-        cluster = new Cluster(connections, config, provider.name(), backoff);
+        cluster =
+                new Cluster(connections, config.bootstrapServers(), provider.name(), config.requestTimeout(), backoff);
     }
 
     @Override
