@@ -24,7 +24,7 @@ import java.util.Set;
  * <p>Not thread-safe.
  */
 final class AckQueue {
-    private static final int LARGEST_BATCH = 4096;
+    private static final int MAX_BATCH_SIZE = 4096;
 
     /** Acknowledgements for one partition, in the order in which they were made. No offset occurs twice. */
     record Batch(TopicPartition partition, List<PendingAck> acks) {
@@ -47,7 +47,7 @@ final class AckQueue {
 
     private static final class Line {
         private final Deque<PendingAck> acks = new ArrayDeque<>();
-        private int batchSize = LARGEST_BATCH;
+        private int batchSize = MAX_BATCH_SIZE;
     }
 
     private final Map<TopicPartition, Line> lines = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class AckQueue {
             PendingAck first = line.acks.getFirst();
             while (acks.size() < line.batchSize
                     && !line.acks.isEmpty()
-                    && line.acks.getFirst().goesWith(first)
+                    && line.acks.getFirst().canBatchWith(first)
                     && offsets.add(line.acks.getFirst().offset())) {
                 acks.add(line.acks.removeFirst());
             }
@@ -94,7 +94,7 @@ final class AckQueue {
     void confirmed(Batch batch) {
         Line line = lines.get(batch.partition());
         if (line != null) {
-            line.batchSize = Math.min(LARGEST_BATCH, 2 * line.batchSize);
+            line.batchSize = Math.min(MAX_BATCH_SIZE, 2 * line.batchSize);
         }
     }
 

@@ -51,10 +51,10 @@ record AcquiredRecords(
                 .findFirst()
                 .map(fault -> Failure.of(ErrorCode.CORRUPT_BATCH, partition + ": " + fault.getMessage()))
                 .or(result::failure);
-        AcknowledgeType ofTheRest = faults.isEmpty() ? AcknowledgeType.GAP : AcknowledgeType.RELEASE;
+        AcknowledgeType typeWithoutRecord = faults.isEmpty() ? AcknowledgeType.GAP : AcknowledgeType.RELEASE;
         List<PendingAck> others = new ArrayList<>();
         for (long offset : counts.keySet()) {
-            others.add(new PendingAck(partition, offset, ofTheRest));
+            others.add(new PendingAck(partition, offset, typeWithoutRecord));
         }
         return new AcquiredRecords(partition, records, others, failure);
     }

@@ -41,7 +41,7 @@ final class BatchingProducer implements Producer {
     private final Cluster cluster;
     private final Caller caller;
     private final Consumer<BatchingProducer> onClose;
-    private final MemoryBudget budget;
+    private final ProducerBuffer budget;
     private final PartitionSender.Shared shared;
     private final Map<String, TopicQueues> topics = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -85,7 +85,7 @@ final class BatchingProducer implements Producer {
         this.cluster = cluster;
         this.caller = caller;
         this.onClose = onClose;
-        this.budget = new MemoryBudget(config.bufferMemory(), this::hurry);
+        this.budget = new ProducerBuffer(config.bufferMemory(), this::sendNow);
         Backoff backoff = new Backoff(client.minBackoff(), client.maxBackoff(), new SplittableRandom());
         this.shared =
                 new PartitionSender.Shared(config, client.requestTimeout(), cluster, ids, budget, backoff, transaction);
@@ -112,8 +112,10 @@ final class BatchingProducer implements Producer {
     @Override
     public void flush() {
         Deadline deadline = Deadline.in(config.deliveryTimeout().plus(SETTLE_GRACE));
-        List<ProducerBatch> last =
-                allQueues().map(PartitionQueue::hurry).flatMap(Optional::stream).toList();
+        List<ProducerBatch> last = allQueues()
+                .map(PartitionQueue::sendNow)
+                .flatMap(Optional::stream)
+                .toList();
         if (allQueues().noneMatch(PartitionQueue::isSender)) { // in a callback, waiting would deadlock
             last.forEach(batch -> await(batch, deadline));
         }
@@ -148,7 +150,7 @@ final class BatchingProducer implements Producer {
         try {
             return queue.append(record, timestamp, size, charge, batchLimit, deadline);
         } catch (RuntimeException e) {
-            budget.give(charge);
+            budget.release(charge);
             throw e;
         }
     }
@@ -222,8 +224,8 @@ final class BatchingProducer implements Producer {
         return queue;
     }
 
-    private void hurry() {
-        allQueues().forEach(PartitionQueue::hurry);
+    private void sendNow() {
+        allQueues().forEach(PartitionQueue::sendNow);
     }
 
     private Stream<PartitionQueue> allQueues() {

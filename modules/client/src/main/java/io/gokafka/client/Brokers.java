@@ -57,10 +57,10 @@ public final class Brokers {
      * The view of the cluster, without topics, of each broker that has responded to this client before, keyed by its address. A broker that
      * knows no metadata leader may have returned stale topics, settings and permissions. Brokers that do not respond now are omitted.
      *
-     * @param atMost how long to wait for responses, greater than 0
+     * @param timeout how long to wait for responses, greater than 0
      */
-    public Map<HostPort, Metadata.Result> views(Duration atMost) {
-        return caller.whoeverHasAnswered(new Metadata(List.of(), false, false), atMost);
+    public Map<HostPort, Metadata.Result> views(Duration timeout) {
+        return caller.askKnownBrokers(new Metadata(List.of(), false, false), timeout);
     }
 
     /** The cluster's members, including dead ones, ordered by number. */
@@ -81,10 +81,10 @@ public final class Brokers {
     /**
      * Asks all live brokers in parallel to describe themselves, omitting those that do not respond in time.
      *
-     * @param atMost how long to wait for responses, greater than 0
+     * @param timeout how long to wait for responses, greater than 0
      */
-    public List<DescribeBroker.Result> describeAll(Duration atMost) {
-        return caller.whoeverAnswers(new DescribeBroker(), atMost);
+    public List<DescribeBroker.Result> describeAll(Duration timeout) {
+        return caller.askLiveBrokers(new DescribeBroker(), timeout);
     }
 
     /**

@@ -70,8 +70,8 @@ public record ConsumerConfig(
     }
 
     /** A copy with a different starting position. */
-    public ConsumerConfig withStartFrom(StartFrom place) {
-        return with(group, place, autoCommit, autoCommitInterval, maxPollRecords);
+    public ConsumerConfig withStartFrom(StartFrom position) {
+        return with(group, position, autoCommit, autoCommitInterval, maxPollRecords);
     }
 
     /** A copy with auto-commit enabled or disabled. */
@@ -138,7 +138,7 @@ public record ConsumerConfig(
     }
 
     /** A copy with a different choice of replicas to read from. */
-    public ConsumerConfig withReadFrom(ReadFrom brokers) {
+    public ConsumerConfig withReadFrom(ReadFrom replicas) {
         return new ConsumerConfig(
                 group,
                 startFrom,
@@ -149,12 +149,12 @@ public record ConsumerConfig(
                 partitionMaxBytes,
                 fetchMaxWait,
                 rebalanceTimeout,
-                brokers,
+                replicas,
                 isolation);
     }
 
     /** A copy with a different isolation level. */
-    public ConsumerConfig withIsolation(Isolation records) {
+    public ConsumerConfig withIsolation(Isolation level) {
         return new ConsumerConfig(
                 group,
                 startFrom,
@@ -166,7 +166,7 @@ public record ConsumerConfig(
                 fetchMaxWait,
                 rebalanceTimeout,
                 readFrom,
-                records);
+                level);
     }
 
     private ConsumerConfig with(

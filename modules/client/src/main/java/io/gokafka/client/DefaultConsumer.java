@@ -21,9 +21,9 @@ final class DefaultConsumer implements Consumer {
     private final Caller caller;
     private final java.util.function.Consumer<DefaultConsumer> onClose;
     private final Backoff backoff;
-    private final OneThread thread = new OneThread();
-    private final Reader reader;
-    private final Commits commits;
+    private final SingleThreadGuard thread = new SingleThreadGuard();
+    private final ConsumerReader reader;
+    private final CommitPolicy commits;
     private @Nullable GroupSession session;
     private boolean isAssigned;
     private boolean closed;
@@ -40,8 +40,8 @@ final class DefaultConsumer implements Consumer {
         this.caller = caller;
         this.onClose = onClose;
         this.backoff = new Backoff(client.minBackoff(), client.maxBackoff(), new SplittableRandom());
-        this.reader = new Reader(config, client, cluster, caller, backoff);
-        this.commits = new Commits(config, client, caller, reader);
+        this.reader = new ConsumerReader(config, client, cluster, caller, backoff);
+        this.commits = new CommitPolicy(config, client, caller, reader);
     }
 
     @Override
@@ -180,8 +180,8 @@ final class DefaultConsumer implements Consumer {
      *
      * @throws IllegalStateException if the consumer has no group, or uses auto-commit
      */
-    ReadInTransaction inTransaction() {
-        ReadInTransaction[] read = new ReadInTransaction[1];
+    TransactionInput inTransaction() {
+        TransactionInput[] read = new TransactionInput[1];
         guarded(() -> {
             String group = commits.group();
             if (config.autoCommit()) {
@@ -189,7 +189,7 @@ final class DefaultConsumer implements Consumer {
                         "the consumer of group '" + group
                                 + "' has auto-commit enabled: configure it withAutoCommit(false), because the transaction commits its offsets");
             }
-            read[0] = new ReadInTransaction(reader, commits, thread);
+            read[0] = new TransactionInput(reader, commits, thread);
         });
         return read[0];
     }

@@ -62,7 +62,7 @@ final class DefaultQueueConsumer implements QueueConsumer {
                     "maxRecords is " + maxRecords + " and the timeout is " + timeout + ": both must be positive");
         }
         CompletableFuture<List<Delivery>> result = new CompletableFuture<>();
-        loop.receive(new Receivers.Call(maxRecords, result));
+        loop.receive(new QueueReceivers.Call(maxRecords, result));
         heartbeats.receiveBegins();
         try {
             return result.get(Deadline.nanosOf(timeout), TimeUnit.NANOSECONDS);

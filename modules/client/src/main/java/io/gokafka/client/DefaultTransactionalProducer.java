@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** The transactional producer implementation, which runs one transaction at a time. */
 final class DefaultTransactionalProducer implements TransactionalProducer {
     private final String name;
-    private final ProducerConfig sending;
+    private final ProducerConfig producerConfig;
     private final ClientConfig client;
     private final Cluster cluster;
     private final Caller caller;
     private final java.util.function.Consumer<DefaultTransactionalProducer> onClose;
-    private final Identity identity;
+    private final TransactionIdentity identity;
     private @Nullable OpenTransaction last;
     private boolean closed;
 
@@ -28,13 +28,13 @@ final class DefaultTransactionalProducer implements TransactionalProducer {
             java.util.function.Consumer<DefaultTransactionalProducer> onClose) {
         this.name = config.transactionalId();
         Duration delivery = config.producer().deliveryTimeout();
-        Duration most = delivery.compareTo(config.timeout()) < 0 ? delivery : config.timeout();
-        this.sending = config.producer().withDeliveryTimeout(most);
+        Duration deliveryTimeout = delivery.compareTo(config.timeout()) < 0 ? delivery : config.timeout();
+        this.producerConfig = config.producer().withDeliveryTimeout(deliveryTimeout);
         this.client = client;
         this.cluster = cluster;
         this.caller = caller;
         this.onClose = onClose;
-        this.identity = new Identity(config, caller);
+        this.identity = new TransactionIdentity(config, caller);
         identity.next();
     }
 
@@ -45,11 +45,11 @@ final class DefaultTransactionalProducer implements TransactionalProducer {
 
     @Override
     public Transaction begin(Consumer consumer) {
-        if (!(consumer instanceof DefaultConsumer ours)) {
+        if (!(consumer instanceof DefaultConsumer own)) {
             throw new IllegalArgumentException(
                     "the consumer was not created by a GokafkaClient: begin the transaction without it, and pass its offsets to Transaction.commitOffsets");
         }
-        ReadInTransaction read = ours.inTransaction();
+        TransactionInput read = own.inTransaction();
         try {
             return begin(Optional.of(read));
         } catch (RuntimeException e) {
@@ -58,7 +58,7 @@ final class DefaultTransactionalProducer implements TransactionalProducer {
         }
     }
 
-    private Transaction begin(Optional<ReadInTransaction> read) {
+    private Transaction begin(Optional<TransactionInput> read) {
         if (closed) {
             throw new IllegalStateException("the producer is closed");
         }
@@ -67,7 +67,7 @@ final class DefaultTransactionalProducer implements TransactionalProducer {
                     "the previous transaction of producer '" + name + "' is still open: commit, abort or close it");
         }
         CommitOffsets.InTransaction self = identity.next();
-        BatchingProducer sender = BatchingProducer.within(self, sending, client, cluster, caller);
+        BatchingProducer sender = BatchingProducer.within(self, producerConfig, client, cluster, caller);
         last = new OpenTransaction(self, identity, sender, caller, read);
         return last;
     }

@@ -41,7 +41,7 @@ final class Fetcher {
     private final ConsumerConfig config;
     private final Cluster cluster;
     private final Duration timeout;
-    private final Consumer<Event> events;
+    private final Consumer<ConsumerEvent> events;
     private final Map<HostPort, Integer> inProgress = new HashMap<>();
     private final boolean isAnyReplica;
     /** Different consumers start with different brokers. */
@@ -50,9 +50,9 @@ final class Fetcher {
     private long reserved;
 
     /** The broker to fetch from. */
-    private record Place(HostPort broker, Optional<Leader> leader) {}
+    private record Target(HostPort broker, Optional<Leader> leader) {}
 
-    Fetcher(ConsumerConfig config, ClientConfig client, Cluster cluster, Consumer<Event> events) {
+    Fetcher(ConsumerConfig config, ClientConfig client, Cluster cluster, Consumer<ConsumerEvent> events) {
         this.config = config;
         this.cluster = cluster;
         Duration delay = client.requestTimeout().compareTo(MAX_DELAY) < 0 ? client.requestTimeout() : MAX_DELAY;
@@ -65,16 +65,16 @@ final class Fetcher {
     void fetch(Collection<PartitionState> partitions, Consumer<PartitionState> leaderless) {
         long buffered = 0;
         boolean isPositioning = false;
-        Map<HostPort, List<Event.Wanted>> byBroker = new LinkedHashMap<>();
+        Map<HostPort, List<ConsumerEvent.Wanted>> byBroker = new LinkedHashMap<>();
         for (PartitionState state : partitions) {
             buffered += state.buffered();
             isPositioning |= state.isBeingPositioned();
             if (state.canFetch()) {
-                place(state).ifPresentOrElse(p -> want(state, p, byBroker), () -> leaderless.accept(state));
+                target(state).ifPresentOrElse(p -> want(state, p, byBroker), () -> leaderless.accept(state));
             }
         }
         int share = Math.max(1, config.fetchMaxBytes() / 2 / brokers(byBroker.keySet()));
-        for (Map.Entry<HostPort, List<Event.Wanted>> entry : byBroker.entrySet()) {
+        for (Map.Entry<HostPort, List<ConsumerEvent.Wanted>> entry : byBroker.entrySet()) {
             boolean hasRoom = buffered + reserved + share <= config.fetchMaxBytes() || buffered + reserved == 0;
             if (hasRoom) {
                 boolean isPartial = isPositioning || inProgress.getOrDefault(entry.getKey(), 0) > 0;
@@ -95,24 +95,24 @@ final class Fetcher {
     }
 
     /** Records that a fetch has completed. */
-    void ended(Event.Fetched fetched) {
+    void ended(ConsumerEvent.Fetched fetched) {
         reserved -= fetched.reserved();
         inProgress.merge(fetched.broker(), -1, Integer::sum);
     }
 
-    private Optional<Place> place(PartitionState state) {
+    private Optional<Target> target(PartitionState state) {
         return switch (config.readFrom()) {
-            case LEADER -> cluster.leader(state.partition()).map(l -> new Place(l.address(), Optional.of(l)));
+            case LEADER -> cluster.leader(state.partition()).map(l -> new Target(l.address(), Optional.of(l)));
             case ANY_REPLICA ->
-                cluster.replica(state.partition(), firstTurn + state.turn()).map(a -> new Place(a, Optional.empty()));
+                cluster.replica(state.partition(), firstTurn + state.turn()).map(a -> new Target(a, Optional.empty()));
         };
     }
 
-    private void want(PartitionState state, Place place, Map<HostPort, List<Event.Wanted>> byBroker) {
+    private void want(PartitionState state, Target target, Map<HostPort, List<ConsumerEvent.Wanted>> byBroker) {
         // A partition that is new, or was just repositioned, does not wait for the others' long poll to end.
-        if (state.isUrgent() || inProgress.getOrDefault(place.broker(), 0) == 0) {
-            byBroker.computeIfAbsent(place.broker(), _ -> new ArrayList<>())
-                    .add(new Event.Wanted(state, state.generation(), state.fetchOffset(), place.leader()));
+        if (state.isUrgent() || inProgress.getOrDefault(target.broker(), 0) == 0) {
+            byBroker.computeIfAbsent(target.broker(), _ -> new ArrayList<>())
+                    .add(new ConsumerEvent.Wanted(state, state.generation(), state.fetchOffset(), target.leader()));
         }
     }
 
@@ -120,16 +120,18 @@ final class Fetcher {
         return isPartial && PARTIAL_WAIT.compareTo(config.fetchMaxWait()) < 0 ? PARTIAL_WAIT : config.fetchMaxWait();
     }
 
-    private void start(HostPort broker, List<Event.Wanted> wanted, int share, Duration maxWait) {
+    private void start(HostPort broker, List<ConsumerEvent.Wanted> wanted, int share, Duration maxWait) {
         wanted.forEach(w -> w.state().begin());
         reserved += share;
         inProgress.merge(broker, 1, Integer::sum);
         Thread.ofVirtual()
                 .name("gokafka-fetch-" + broker)
-                .start(() -> events.accept(new Event.Fetched(broker, share, ask(broker, wanted, share, maxWait))));
+                .start(() ->
+                        events.accept(new ConsumerEvent.Fetched(broker, share, ask(broker, wanted, share, maxWait))));
     }
 
-    private List<Event.Part> ask(HostPort broker, List<Event.Wanted> wanted, int share, Duration maxWait) {
+    private List<ConsumerEvent.Part> ask(
+            HostPort broker, List<ConsumerEvent.Wanted> wanted, int share, Duration maxWait) {
         List<Fetch.Partition> partitions =
                 wanted.stream().map(w -> partition(w, share)).toList();
         Fetch request = new Fetch(partitions, 1, share, maxWait, isAnyReplica, config.isolation());
@@ -142,41 +144,44 @@ final class Fetcher {
         }
     }
 
-    private Fetch.Partition partition(Event.Wanted wanted, int share) {
+    private Fetch.Partition partition(ConsumerEvent.Wanted wanted, int share) {
         TopicPartition partition = wanted.state().partition();
         int max = Math.min(share, config.partitionMaxBytes());
         return new Fetch.Partition(partition.topic(), partition.partition(), wanted.offset(), max);
     }
 
-    private static List<Event.Part> parts(List<Event.Wanted> wanted, Fetch.Result result) {
+    private static List<ConsumerEvent.Part> parts(List<ConsumerEvent.Wanted> wanted, Fetch.Result result) {
         if (result.partitions().size() != wanted.size()) {
             return failed(
                     wanted, Failure.of(ErrorCode.INTERNAL, "the partitions in the response do not match the request"));
         }
-        List<Event.Part> parts = new ArrayList<>();
+        List<ConsumerEvent.Part> parts = new ArrayList<>();
         for (int i = 0; i < wanted.size(); i++) {
             parts.add(part(wanted.get(i), result.partitions().get(i)));
         }
         return parts;
     }
 
-    private static Event.Part part(Event.Wanted wanted, Fetch.PartitionResult result) {
+    private static ConsumerEvent.Part part(ConsumerEvent.Wanted wanted, Fetch.PartitionResult result) {
         if (result.failure().isPresent()) {
-            return new Event.Part.Failed(wanted, result.failure().get());
+            return new ConsumerEvent.Part.Failed(wanted, result.failure().get());
         }
         try {
             AbortedBatches aborted = new AbortedBatches(result.aborted());
-            return new Event.Part.Records(
-                    wanted, Chunk.decode(result.records().toBuffer(), aborted, wanted.offset()), result.topicId());
+            return new ConsumerEvent.Part.Records(
+                    wanted,
+                    FetchedChunk.decode(result.records().toBuffer(), aborted, wanted.offset()),
+                    result.topicId());
         } catch (InvalidBatchException e) {
             String where = wanted.state().partition() + " from offset " + wanted.offset();
-            return new Event.Part.Failed(wanted, Failure.of(ErrorCode.CORRUPT_BATCH, where + ": " + e.getMessage()));
+            return new ConsumerEvent.Part.Failed(
+                    wanted, Failure.of(ErrorCode.CORRUPT_BATCH, where + ": " + e.getMessage()));
         }
     }
 
-    private static List<Event.Part> failed(List<Event.Wanted> wanted, Failure why) {
+    private static List<ConsumerEvent.Part> failed(List<ConsumerEvent.Wanted> wanted, Failure why) {
         return wanted.stream()
-                .<Event.Part>map(w -> new Event.Part.Failed(w, why))
+                .<ConsumerEvent.Part>map(w -> new ConsumerEvent.Part.Failed(w, why))
                 .toList();
     }
 }

@@ -202,13 +202,13 @@ public final class GokafkaClient implements AutoCloseable {
         connections.close();
     }
 
-    private <T extends AutoCloseable> T opened(T made) {
-        opened.add(made);
+    private <T extends AutoCloseable> T opened(T resource) {
+        opened.add(resource);
         if (closed) {
-            closeQuietly(made);
+            closeQuietly(resource);
             throw new IllegalStateException("the client is closed");
         }
-        return made;
+        return resource;
     }
 
     /** A failure to close one must not prevent closing the others. */

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that this member shares with the group's coordinator. The consumer's thread reconciles what it reads with its assignment, and
- * {@link Heartbeats} reports that to the coordinator.
+ * {@link GroupHeartbeats} reports that to the coordinator.
  *
  * <p><b>Threading.</b> Thread-safe, with a single lock.
  */
-final class GroupMembership implements Committer.MemberIdentity {
+final class GroupMembership implements OffsetCommitter.MemberIdentity {
     private static final long EPOCH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String group;
@@ -39,7 +39,7 @@ final class GroupMembership implements Committer.MemberIdentity {
     private boolean isLost;
     private boolean isStopped;
     private long version;
-    private long toldVersion = -1;
+    private long reportedVersion = -1;
     private long failingSince;
     private @Nullable RequestException failure;
 
@@ -103,12 +103,12 @@ final class GroupMembership implements Committer.MemberIdentity {
             if (last == null) {
                 return Optional.empty();
             }
-            boolean isLong = System.nanoTime() - failingSince >= Deadline.nanosOf(timeout);
-            if (last.code().isRetriable() && !isLong) {
+            boolean hasTimedOut = System.nanoTime() - failingSince >= Deadline.nanosOf(timeout);
+            if (last.code().isRetriable() && !hasTimedOut) {
                 return Optional.empty();
             }
             failure = null;
-            return Optional.of(last.code().isRetriable() ? tooLong(timeout, last) : last);
+            return Optional.of(last.code().isRetriable() ? timedOut(timeout, last) : last);
         } finally {
             lock.unlock();
         }
@@ -147,7 +147,7 @@ final class GroupMembership implements Committer.MemberIdentity {
         try {
             isStopped = true;
             changed.signalAll();
-            return epoch == GroupHeartbeat.JOIN && toldVersion < 0
+            return epoch == GroupHeartbeat.JOIN && reportedVersion < 0
                     ? Optional.empty()
                     : Optional.of(new GroupHeartbeat(
                             group,
@@ -168,7 +168,7 @@ final class GroupMembership implements Committer.MemberIdentity {
         lock.lock();
         try {
             long left = nanos;
-            while (!isStopped && (isLost || (left > 0 && !hasNews()))) {
+            while (!isStopped && (isLost || (left > 0 && !hasChanges()))) {
                 if (isLost) {
                     changed.await(); // it must not rejoin while reading partitions that others may own
                 } else {
@@ -186,7 +186,7 @@ final class GroupMembership implements Committer.MemberIdentity {
             failure = null;
             failingSince = 0;
             epoch = result.memberEpoch();
-            toldVersion = beat.version();
+            reportedVersion = beat.version();
             result.assignment().ifPresent(partitions -> target = new TreeSet<>(partitions));
         });
         nudge.run();
@@ -206,12 +206,12 @@ final class GroupMembership implements Committer.MemberIdentity {
         nudge.run();
     }
 
-    private boolean hasNews() {
-        return version != toldVersion && failingSince == 0;
+    private boolean hasChanges() {
+        return version != reportedVersion && failingSince == 0;
     }
 
     private GroupHeartbeat request() {
-        boolean isComplete = epoch == GroupHeartbeat.JOIN || version != toldVersion;
+        boolean isComplete = epoch == GroupHeartbeat.JOIN || version != reportedVersion;
         return new GroupHeartbeat(
                 group,
                 memberId,
@@ -221,7 +221,7 @@ final class GroupMembership implements Committer.MemberIdentity {
                 isComplete ? Optional.of(List.copyOf(owned)) : Optional.empty());
     }
 
-    private OperationTimeoutException tooLong(Duration timeout, RequestException last) {
+    private OperationTimeoutException timedOut(Duration timeout, RequestException last) {
         failingSince = System.nanoTime();
         return new OperationTimeoutException(
                 "group '" + group + "' was unreachable for " + timeout.toMillis() + " ms: " + last.code() + ": "

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the consumer's thread.
  */
 final class GroupSession {
-    private static final Duration MAX_LEAVE = Duration.ofSeconds(3);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
     private final String group;
     private final Duration timeout;
     private final Caller caller;
-    private final Reader reader;
-    private final Commits commits;
+    private final ConsumerReader reader;
+    private final CommitPolicy commits;
     private final GroupMembership membership;
-    private final Heartbeats heartbeats;
+    private final GroupHeartbeats heartbeats;
     private RebalanceListener listener = new RebalanceListener() {};
     private @Nullable Thread heartbeatThread;
 
@@ -38,8 +38,8 @@ final class GroupSession {
             ClientConfig client,
             Caller caller,
             Backoff backoff,
-            Reader reader,
-            Commits commits) {
+            ConsumerReader reader,
+            CommitPolicy commits) {
         this.group = group;
         this.timeout = client.operationTimeout();
         this.caller = caller;
@@ -47,7 +47,7 @@ final class GroupSession {
         this.commits = commits;
         String memberId = UUID.randomUUID().toString();
         this.membership = new GroupMembership(group, memberId, config.rebalanceTimeout(), reader::nudge);
-        this.heartbeats = new Heartbeats(membership, caller, backoff, client.requestTimeout());
+        this.heartbeats = new GroupHeartbeats(membership, caller, backoff, client.requestTimeout());
         commits.commitAs(membership);
     }
 
@@ -75,14 +75,14 @@ final class GroupSession {
     /** Leaves the group, so that the other members need not wait for a session timeout. */
     void leave() {
         Set<TopicPartition> owned = new TreeSet<>(reader.partitions());
-        Optional<GroupHeartbeat> goodbye = membership.stop();
+        Optional<GroupHeartbeat> leaveRequest = membership.stop();
         try {
             if (!owned.isEmpty()) {
                 listener.onRevoked(owned);
             }
         } finally {
             awaitLastHeartbeat();
-            goodbye.ifPresent(this::send);
+            leaveRequest.ifPresent(this::send);
         }
     }
 
@@ -90,7 +90,7 @@ final class GroupSession {
     private void awaitLastHeartbeat() {
         try {
             if (heartbeatThread != null) {
-                heartbeatThread.join(MAX_LEAVE);
+                heartbeatThread.join(LEAVE_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // try to leave anyway
@@ -125,18 +125,18 @@ final class GroupSession {
         }
     }
 
-    private void send(GroupHeartbeat goodbye) {
+    private void send(GroupHeartbeat leaveRequest) {
         try {
-            Duration atMost = timeout.compareTo(MAX_LEAVE) < 0 ? timeout : MAX_LEAVE;
-            caller.ask(goodbye, Deadline.in(atMost));
+            Duration atMost = timeout.compareTo(LEAVE_TIMEOUT) < 0 ? timeout : LEAVE_TIMEOUT;
+            caller.ask(leaveRequest, Deadline.in(atMost));
         } catch (RequestException | OperationTimeoutException e) {
             return; // the member's session will time out soon
         }
     }
 
-    private static Set<TopicPartition> without(Set<TopicPartition> all, Set<TopicPartition> some) {
+    private static Set<TopicPartition> without(Set<TopicPartition> all, Set<TopicPartition> excluded) {
         Set<TopicPartition> rest = new TreeSet<>(all);
-        rest.removeAll(some);
+        rest.removeAll(excluded);
         return rest;
     }
 }

@@ -43,7 +43,7 @@ public final class Groups {
 
     /** All groups, sorted by name. Every reachable broker is asked for those that it coordinates. */
     public List<ListGroups.Group> list() {
-        return caller.everyBroker(new ListGroups()).stream()
+        return caller.askAllBrokers(new ListGroups()).stream()
                 .flatMap(result -> result.groups().stream())
                 .collect(HashMap<String, ListGroups.Group>::new, (m, g) -> m.put(g.name(), g), HashMap::putAll)
                 .values()

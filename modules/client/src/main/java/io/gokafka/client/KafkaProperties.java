@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * {@link ConfigException}, whose message never quotes a secret.
  */
 record KafkaProperties(Path file, Properties values) {
-    private static final Pattern OF_LIBRDKAFKA = Pattern.compile(
+    private static final Pattern LIBRDKAFKA_KEY = Pattern.compile(
             "\\s*(sasl\\.(username|password|oauthbearer\\.client\\.(id|secret))|(ssl|https)\\.(ca|certificate|key)\\.location)\\s*=");
     private static final Pattern KEY_PASSWORD = Pattern.compile("\\s*ssl\\.key(store)?\\.password\\s*=");
 
@@ -52,11 +52,11 @@ record KafkaProperties(Path file, Properties values) {
      * syntax they use.
      */
     private static String withJavaEscapes(String text) {
-        boolean isOfKcat =
-                text.lines().anyMatch(line -> OF_LIBRDKAFKA.matcher(line).lookingAt());
+        boolean isKcatFile =
+                text.lines().anyMatch(line -> LIBRDKAFKA_KEY.matcher(line).lookingAt());
         return text.lines()
-                .map(line -> OF_LIBRDKAFKA.matcher(line).lookingAt()
-                                || (isOfKcat && KEY_PASSWORD.matcher(line).lookingAt())
+                .map(line -> LIBRDKAFKA_KEY.matcher(line).lookingAt()
+                                || (isKcatFile && KEY_PASSWORD.matcher(line).lookingAt())
                         ? withLiteralBackslashes(line)
                         : line)
                 .collect(Collectors.joining("\n"));
@@ -142,14 +142,14 @@ record KafkaProperties(Path file, Properties values) {
         if (!usesOauth()) {
             return tls.withPassword(login("username"), login("password"));
         }
-        String place = unquoted(TokenEndpoint.URL)
+        String endpoint = unquoted(TokenEndpoint.URL)
                 .orElseThrow(() -> new ConfigException(file + " must set " + TokenEndpoint.URL
                         + " to the provider's URL, or to file:PATH for a token file"));
         return tls.withToken(RenewedToken.of(
-                place.startsWith("file:")
+                endpoint.startsWith("file:")
                         ? () -> new RenewedToken.Token(
-                                contentOf(place.substring("file:".length())), RenewedToken.USUAL_LIFETIME)
-                        : new TokenEndpoint(this, place, System::nanoTime)::fetch));
+                                contentOf(endpoint.substring("file:".length())), RenewedToken.DEFAULT_LIFETIME)
+                        : new TokenEndpoint(this, endpoint, System::nanoTime)::fetch));
     }
 
     /** The text of a file that a setting names. */

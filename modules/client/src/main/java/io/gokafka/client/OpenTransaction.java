@@ -21,10 +21,10 @@ final class OpenTransaction implements Transaction {
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(5);
 
     private final CommitOffsets.InTransaction self;
-    private final Identity identity;
+    private final TransactionIdentity identity;
     private final BatchingProducer sender;
     private final Caller caller;
-    private final Optional<ReadInTransaction> read;
+    private final Optional<TransactionInput> read;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
     /** Whether the brokers may know about it. */
@@ -41,10 +41,10 @@ final class OpenTransaction implements Transaction {
 
     OpenTransaction(
             CommitOffsets.InTransaction self,
-            Identity identity,
+            TransactionIdentity identity,
             BatchingProducer sender,
             Caller caller,
-            Optional<ReadInTransaction> read) {
+            Optional<TransactionInput> read) {
         this.self = self;
         this.identity = identity;
         this.sender = sender;
@@ -107,12 +107,12 @@ final class OpenTransaction implements Transaction {
             }
         }
         state = State.ENDED;
-        read.ifPresent(ReadInTransaction::committed);
+        read.ifPresent(TransactionInput::committed);
     }
 
     private void writeAll() {
         try {
-            if (read.isPresent() && read.get().isAny()) {
+            if (read.isPresent() && read.get().hasRecords()) {
                 isBegun = true;
                 read.get().commitWithin(self);
             }
@@ -149,7 +149,7 @@ final class OpenTransaction implements Transaction {
         } else if (state == State.UNKNOWN) {
             state = State.ENDED;
             identity.renew();
-            read.ifPresent(ReadInTransaction::undecided);
+            read.ifPresent(TransactionInput::undecided);
         }
     }
 
@@ -163,7 +163,7 @@ final class OpenTransaction implements Transaction {
             if (isBegun) {
                 end();
             }
-            read.ifPresent(isUndecided ? ReadInTransaction::undecided : ReadInTransaction::aborted);
+            read.ifPresent(isUndecided ? TransactionInput::undecided : TransactionInput::aborted);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -22,7 +22,7 @@ final class PartitionQueue {
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A batch's records share a deadline, so an unsent batch accepts new ones only for this fraction of the delivery timeout. */
-    private static final int SHARES_OF_TIMEOUT = 16;
+    private static final int TIMEOUT_DIVISOR = 16;
 
     private final ProducerConfig config;
     private final long lingerNanos;
@@ -36,7 +36,7 @@ final class PartitionQueue {
 
     private volatile @Nullable Thread sender;
     private int capacity = 1024;
-    private boolean hurry;
+    private boolean sendNow;
     private boolean failing;
     private boolean closed;
     private long quietSince = System.nanoTime();
@@ -44,7 +44,7 @@ final class PartitionQueue {
     PartitionQueue(ProducerConfig config) {
         this.config = config;
         this.lingerNanos = Deadline.nanosOf(config.linger());
-        this.maxSpreadNanos = Math.max(lingerNanos, Deadline.nanosOf(config.deliveryTimeout()) / SHARES_OF_TIMEOUT);
+        this.maxSpreadNanos = Math.max(lingerNanos, Deadline.nanosOf(config.deliveryTimeout()) / TIMEOUT_DIVISOR);
     }
 
     /** Adds a record to the last batch, or to a new one with the given size limit in bytes. */
@@ -75,13 +75,13 @@ final class PartitionQueue {
     }
 
     /** Waits until there is something to do. */
-    Step next(boolean pipelined) throws InterruptedException {
+    SenderStep next(boolean pipelined) throws InterruptedException {
         lock.lock();
         try {
             sender = Thread.currentThread();
             settling = null; // it is settled, or the sender would not ask for another step
             while (true) {
-                Step step = stepNow(pipelined ? config.maxInFlight() : 1);
+                SenderStep step = stepNow(pipelined ? config.maxInFlight() : 1);
                 if (step != null) {
                     return step;
                 }
@@ -92,7 +92,7 @@ final class PartitionQueue {
                     long left = changed.awaitNanos(nanos);
                     if (left <= 0 && stalled()) {
                         quietSince = System.nanoTime();
-                        return new Step.CheckLeader();
+                        return new SenderStep.CheckLeader();
                     }
                 }
             }
@@ -102,11 +102,11 @@ final class PartitionQueue {
     }
 
     /** Records the outcome of an attempt. */
-    void answered(ProducerBatch batch, int attempt, Answer answer) {
+    void answered(ProducerBatch batch, int attempt, AppendOutcome answer) {
         lock.lock();
         try {
             if (batch.answered(attempt, answer)) {
-                failing |= answer instanceof Answer.Failed;
+                failing |= answer instanceof AppendOutcome.Failed;
                 quietSince = System.nanoTime();
                 changed.signalAll();
             }
@@ -116,7 +116,7 @@ final class PartitionQueue {
     }
 
     /** Gives this outcome to every batch in flight that has none yet. */
-    void abandon(Answer answer) {
+    void abandon(AppendOutcome answer) {
         lock.lock();
         try {
             inFlight.forEach(batch -> failing |= batch.answered(batch.attempts(), answer));
@@ -178,11 +178,11 @@ final class PartitionQueue {
     }
 
     /** Sends lingering batches now. Returns the last batch; once it is settled, so is everything appended earlier. */
-    Optional<ProducerBatch> hurry() {
+    Optional<ProducerBatch> sendNow() {
         lock.lock();
         try {
             ProducerBatch last = waiting.isEmpty() ? inFlight.peekLast() : waiting.peekLast();
-            hurry = !waiting.isEmpty();
+            sendNow = !waiting.isEmpty();
             changed.signalAll();
             return Optional.ofNullable(last == null ? settling : last);
         } finally {
@@ -217,18 +217,18 @@ final class PartitionQueue {
         lock.lock();
         try {
             closed = true;
-            hurry = true;
+            sendNow = true;
             changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private @Nullable Step stepNow(int window) {
+    private @Nullable SenderStep stepNow(int window) {
         ProducerBatch oldest = inFlight.peekFirst();
-        if (oldest != null && oldest.answer().orElse(null) instanceof Answer.Appended place) {
+        if (oldest != null && oldest.answer().orElse(null) instanceof AppendOutcome.Appended place) {
             settling = inFlight.pollFirst();
-            return new Step.Acknowledge(oldest, place);
+            return new SenderStep.Acknowledge(oldest, place);
         }
         if (failing) {
             return inFlight.stream().allMatch(batch -> batch.answer().isPresent()) ? recover() : null;
@@ -236,24 +236,24 @@ final class PartitionQueue {
         if (inFlight.size() < window && nanosUntilDue() <= 0) {
             return transmit();
         }
-        return closed && inFlight.isEmpty() && waiting.isEmpty() ? new Step.Stop() : null;
+        return closed && inFlight.isEmpty() && waiting.isEmpty() ? new SenderStep.Stop() : null;
     }
 
-    private Step transmit() {
+    private SenderStep transmit() {
         ProducerBatch batch = waiting.removeFirst();
         inFlight.addLast(batch);
         capacity = Math.clamp(batch.sizeInBytes() + (batch.sizeInBytes() >> 2), 1024, config.batchSize());
-        hurry &= closed || !waiting.isEmpty();
+        sendNow &= closed || !waiting.isEmpty();
         quietSince = inFlight.size() == 1 ? System.nanoTime() : quietSince;
-        return new Step.Transmit(batch);
+        return new SenderStep.Transmit(batch);
     }
 
-    private Step recover() {
+    private SenderStep recover() {
         failing = false;
         while (!inFlight.isEmpty()) {
             waiting.addFirst(inFlight.removeLast());
         }
-        return new Step.Recover();
+        return new SenderStep.Recover();
     }
 
     /** How much longer the first waiting batch may linger. */
@@ -262,7 +262,7 @@ final class PartitionQueue {
         if (first == null) {
             return Long.MAX_VALUE;
         }
-        boolean due = hurry || inFlight.isEmpty() || waiting.size() > 1 || first.attempts() > 0;
+        boolean due = sendNow || inFlight.isEmpty() || waiting.size() > 1 || first.attempts() > 0;
         return due ? 0 : Math.max(0, first.createdAt() + lingerNanos - System.nanoTime());
     }
 

@@ -40,7 +40,7 @@ final class PartitionSender implements Runnable {
     private final TopicPartition partition;
     private final PartitionQueue queue;
     private final Shared shared;
-    private @Nullable Numbering numbering;
+    private @Nullable SequenceNumbers numbering;
     private @Nullable Leader target;
     private @Nullable Failure lastFailure;
     private int failures;
@@ -56,7 +56,7 @@ final class PartitionSender implements Runnable {
             Duration requestTimeout,
             Cluster cluster,
             ProducerIds ids,
-            MemoryBudget budget,
+            ProducerBuffer budget,
             Backoff backoff,
             Optional<TransactionRef> transaction) {}
 
@@ -81,13 +81,14 @@ final class PartitionSender implements Runnable {
         }
     }
 
-    private boolean act(Step step) {
+    private boolean act(SenderStep step) {
         switch (step) {
-            case Step.Transmit(ProducerBatch batch) -> transmit(batch);
-            case Step.Acknowledge(ProducerBatch batch, Answer.Appended place) -> acknowledge(batch, place);
-            case Step.Recover() -> recover();
-            case Step.CheckLeader() -> checkLeader();
-            case Step.Stop() -> {
+            case SenderStep.Transmit(ProducerBatch batch) -> transmit(batch);
+            case SenderStep.Acknowledge(ProducerBatch batch, AppendOutcome.Appended appended) ->
+                acknowledge(batch, appended);
+            case SenderStep.Recover() -> recover();
+            case SenderStep.CheckLeader() -> checkLeader();
+            case SenderStep.Stop() -> {
                 return false;
             }
         }
@@ -95,11 +96,11 @@ final class PartitionSender implements Runnable {
     }
 
     private boolean isPipelined() {
-        return isPlain() || (numbering != null && numbering.isProven());
+        return isFireAndForget() || (numbering != null && numbering.isProven());
     }
 
     /** Without acknowledgements there are no retries, and so no need for sequence numbers. */
-    private boolean isPlain() {
+    private boolean isFireAndForget() {
         return shared.config().acks() == Acks.NONE;
     }
 
@@ -111,11 +112,11 @@ final class PartitionSender implements Runnable {
         if (queue.isAlone()) {
             target = shared.cluster().leader(partition).orElse(null);
         }
-        Optional<Failure> obstacle = prepare(batch);
+        Optional<Failure> failure = prepare(batch);
         Leader leader = target;
-        if (obstacle.isPresent() || leader == null) {
-            Failure why = obstacle.orElse(Failure.of(ErrorCode.NO_LEADER, partition + " currently has no leader"));
-            queue.answered(batch, attempt.getAsInt(), Answer.Failed.certainly(why));
+        if (failure.isPresent() || leader == null) {
+            Failure why = failure.orElse(Failure.of(ErrorCode.NO_LEADER, partition + " currently has no leader"));
+            queue.answered(batch, attempt.getAsInt(), AppendOutcome.Failed.definite(why));
             return;
         }
         submit(batch, attempt.getAsInt(), leader);
@@ -135,11 +136,11 @@ final class PartitionSender implements Runnable {
     }
 
     private void number(ProducerBatch batch) {
-        if (isPlain() || batch.isNumbered()) {
+        if (isFireAndForget() || batch.isNumbered()) {
             return;
         }
         if (numbering == null) {
-            numbering = new Numbering(
+            numbering = new SequenceNumbers(
                     shared.ids(),
                     () -> shared.cluster().known(partition.topic()).map(TopicView::id),
                     shared.transaction().isPresent());
@@ -166,24 +167,24 @@ final class PartitionSender implements Runnable {
                 .whenComplete((result, failure) -> queue.answered(batch, attempt, answer(result, failure)));
     }
 
-    private static Answer answer(Produce.@Nullable Result result, @Nullable Throwable failure) {
+    private static AppendOutcome answer(Produce.@Nullable Result result, @Nullable Throwable failure) {
         if (result != null) {
-            return new Answer.Appended(result.baseOffset(), result.appendTime());
+            return new AppendOutcome.Appended(result.baseOffset(), result.appendTime());
         }
         Failure why = Blocking.asRequestException(failure == null ? new IllegalStateException() : failure)
                 .failure();
-        return new Answer.Failed(why, Outcomes.mayHaveHappened(why.code()));
+        return new AppendOutcome.Failed(why, Outcomes.mayHaveHappened(why.code()));
     }
 
-    private void acknowledge(ProducerBatch batch, Answer.Appended place) {
+    private void acknowledge(ProducerBatch batch, AppendOutcome.Appended appended) {
         failures = 0;
         lastFailure = null;
         topicUnknownSince = 0;
         if (numbering != null) {
             numbering.acknowledged();
         }
-        shared.budget().give(batch.charged());
-        batch.succeed(partition, place);
+        shared.budget().release(batch.charged());
+        batch.succeed(partition, appended);
     }
 
     private void recover() {
@@ -191,8 +192,8 @@ final class PartitionSender implements Runnable {
             numbering.failed();
         }
         Optional<ProducerBatch> oldest = queue.oldest();
-        while (oldest.isPresent() && oldest.get().answer().orElse(null) instanceof Answer.Failed failed) {
-            if (goOn(oldest.get(), failed.why())) {
+        while (oldest.isPresent() && oldest.get().answer().orElse(null) instanceof AppendOutcome.Failed failed) {
+            if (willRetry(oldest.get(), failed.why())) {
                 return;
             }
             oldest = queue.oldest();
@@ -200,33 +201,33 @@ final class PartitionSender implements Runnable {
     }
 
     /** Whether the batch will be resent, as opposed to having failed permanently. */
-    private boolean goOn(ProducerBatch batch, Failure failure) {
-        Recovery recovery = Recovery.of(situation(batch, failure.code()));
-        if (recovery == Recovery.GIVE_UP) {
+    private boolean willRetry(ProducerBatch batch, Failure failure) {
+        BatchRecovery recovery = BatchRecovery.of(situation(batch, failure.code()));
+        if (recovery == BatchRecovery.GIVE_UP) {
             giveUp(batch, failure);
             return false;
         }
-        if (recovery != Recovery.RETRY) {
+        if (recovery != BatchRecovery.RETRY) {
             renumber(recovery);
         }
         findLeader(failure);
         return true;
     }
 
-    private Recovery.Situation situation(ProducerBatch batch, ErrorCode code) {
+    private BatchRecovery.Situation situation(ProducerBatch batch, ErrorCode code) {
         long now = System.nanoTime();
         if (code != ErrorCode.UNKNOWN_TOPIC) {
             topicUnknownSince = 0;
         } else if (topicUnknownSince == 0) {
             topicUnknownSince = now;
         }
-        return new Recovery.Situation(
+        return new BatchRecovery.Situation(
                 code,
                 shared.config().acks(),
                 batch.deadline().passed(),
                 topicUnknownSince != 0 && now - topicUnknownSince > TOPIC_GONE_NANOS,
                 batch.isUncertain(),
-                numbering != null && numbering.isOfOldTopic(batch),
+                numbering != null && numbering.isForOldTopic(batch),
                 numbering != null && numbering.isBroken(),
                 code == ErrorCode.OUT_OF_ORDER_SEQUENCE ? batch.refused() : 0,
                 shared.transaction().isPresent());
@@ -237,24 +238,24 @@ final class PartitionSender implements Runnable {
         if (numbering != null && batch.isNumbered()) {
             numbering.leftGap();
         }
-        if (target != null && Outcomes.asksForAnother(failure.code())) {
+        if (target != null && Outcomes.needsRerouting(failure.code())) {
             shared.cluster().failed(partition, target, failure);
             shared.cluster().refreshInBackground(); // for the next batch
         }
-        settle(batch, Reasons.of(partition, batch, failure, target));
+        settle(batch, SendFailures.of(partition, batch, failure, target));
     }
 
     private void settle(ProducerBatch batch, RuntimeException failure) {
-        shared.budget().give(batch.charged());
+        shared.budget().release(batch.charged());
         batch.fail(failure);
     }
 
-    private void renumber(Recovery recovery) {
+    private void renumber(BatchRecovery recovery) {
         if (numbering == null) {
             return;
         }
         try {
-            if (recovery == Recovery.REPLACE) {
+            if (recovery == BatchRecovery.REPLACE) {
                 numbering.replace();
             } else {
                 numbering.renew();
@@ -274,7 +275,7 @@ final class PartitionSender implements Runnable {
             shared.cluster().failed(partition, asked, failure);
         }
         boolean isHinted = failure.leader().isPresent() && failures <= MAX_HINTS;
-        if (!isHinted && Outcomes.asksForAnother(failure.code())) {
+        if (!isHinted && Outcomes.needsRerouting(failure.code())) {
             shared.cluster().refresh();
         }
         boolean isNews = shared.cluster()
@@ -298,7 +299,7 @@ final class PartitionSender implements Runnable {
         if (other.isPresent()) {
             Failure why = Failure.of(
                     ErrorCode.TIMEOUT, asked.address() + " did not respond, and another broker is now the leader");
-            queue.abandon(new Answer.Failed(why, true));
+            queue.abandon(new AppendOutcome.Failed(why, true));
         }
     }
 }

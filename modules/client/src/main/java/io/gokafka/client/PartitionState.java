@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionState {
     private final TopicPartition partition;
-    private final Deque<Chunk> chunks = new ArrayDeque<>();
+    private final Deque<FetchedChunk> chunks = new ArrayDeque<>();
     private @Nullable StartRule rule;
 
     /** The topic that the position belongs to; unknown until the first fetch after a seek. */
@@ -30,7 +30,7 @@ final class PartitionState {
     private long settled;
 
     /** Whether the application has received records since then. */
-    private boolean isHanded;
+    private boolean hasUnsettledRecords;
 
     private long fetchOffset;
     private int nextInChunk;
@@ -100,7 +100,7 @@ final class PartitionState {
         forget();
         topicId = null;
         isSought = true;
-        goOnAt(offset);
+        moveTo(offset);
     }
 
     /** Schedules a check of an offset that a broker reported as out of range, for when the prefetched records are used up. */
@@ -109,18 +109,17 @@ final class PartitionState {
     }
 
     /** Records which topic a fetch read, and returns whether the topic was re-created since the previous fetch. */
-    boolean isAnotherTopic(UUID read) {
+    boolean isRecreatedTopic(UUID read) {
         UUID before = topicId;
         topicId = read;
         return before != null && !before.equals(read);
     }
 
     /** The state after a reassignment. Without a committed offset, it resumes from this state's last commit. */
-    PartitionState resumed(boolean commitsItself) {
+    PartitionState resumed(boolean autoCommit) {
         boolean isKnown = topicId != null && position().isPresent();
         PartitionState next = new PartitionState(
-                partition,
-                isKnown ? new StartRule.Resume(commitsItself ? position : settled) : new StartRule.Committed());
+                partition, isKnown ? new StartRule.Resume(autoCommit ? position : settled) : new StartRule.Committed());
         next.topicId = topicId;
         return next;
     }
@@ -129,7 +128,7 @@ final class PartitionState {
     void positioned(long offset) {
         isBusy = false;
         isUrgent = true;
-        goOnAt(offset);
+        moveTo(offset);
     }
 
     /** The offset to rewind to if the consumed records must be delivered again. */
@@ -140,12 +139,12 @@ final class PartitionState {
     /** Marks the records before this offset as never needed again. */
     void settle(long offset) {
         settled = offset;
-        isHanded &= position != offset;
+        hasUnsettledRecords &= position != offset;
     }
 
     /** Whether the application has received unsettled records. */
-    boolean isHanded() {
-        return isHanded;
+    boolean hasUnsettledRecords() {
+        return hasUnsettledRecords;
     }
 
     /** Whether the position has advanced past the settled offset. */
@@ -157,7 +156,7 @@ final class PartitionState {
     void rewind() {
         if (isUnsettled()) {
             forget();
-            goOnAt(settled);
+            moveTo(settled);
         }
     }
 
@@ -189,12 +188,12 @@ final class PartitionState {
      * Moves on to another replica, because the last one had nothing new and may be lagging. The partition joins the others fetched from
      * there, since a long poll of its own would delay those that have records.
      */
-    void askAnother() {
+    void tryNextReplica() {
         turn++;
     }
 
     /** Adds prefetched records. Even an empty chunk may advance the offset. */
-    void add(Chunk chunk) {
+    void add(FetchedChunk chunk) {
         isBusy = false;
         failures = 0;
         failingSince = 0;
@@ -206,7 +205,7 @@ final class PartitionState {
     }
 
     /** Records a transient failure. The retry follows a backoff, or is immediate if the remedy is known. */
-    void failed(RuntimeException why, Backoff backoff, boolean atOnce) {
+    void failed(RuntimeException why, Backoff backoff, boolean immediately) {
         long now = System.nanoTime();
         isBusy = false;
         isUrgent = true;
@@ -214,7 +213,7 @@ final class PartitionState {
         failure = why;
         failures++;
         failingSince = failingSince == 0 ? now : failingSince;
-        retryAt = atOnce && failures <= 3 ? now : now + backoff.nanosAfter(failures);
+        retryAt = immediately && failures <= 3 ? now : now + backoff.nanosAfter(failures);
     }
 
     /** The nanoseconds from a {@link System#nanoTime} until the next retry; 0 or less if there is no need to wait. */
@@ -234,7 +233,7 @@ final class PartitionState {
     /** Moves as many records as fit into the application's list. */
     void drain(List<ConsumerRecord> to, int max) {
         while (!chunks.isEmpty()) {
-            Chunk chunk = chunks.getFirst();
+            FetchedChunk chunk = chunks.getFirst();
             while (nextInChunk < chunk.records().size()) {
                 if (to.size() >= max) {
                     return;
@@ -242,7 +241,7 @@ final class PartitionState {
                 Record record = chunk.records().get(nextInChunk++);
                 to.add(new ConsumerRecord(partition.topic(), partition.partition(), record));
                 position = record.offset() + 1;
-                isHanded = true;
+                hasUnsettledRecords = true;
             }
             chunks.removeFirst();
             nextInChunk = 0;
@@ -252,14 +251,14 @@ final class PartitionState {
 
     /** The number of prefetched bytes. */
     int buffered() {
-        return chunks.stream().mapToInt(Chunk::bytes).sum();
+        return chunks.stream().mapToInt(FetchedChunk::bytes).sum();
     }
 
-    private void goOnAt(long offset) {
+    private void moveTo(long offset) {
         rule = null;
         position = offset;
         settled = offset;
-        isHanded = false;
+        hasUnsettledRecords = false;
         fetchOffset = offset;
     }
 

@@ -38,7 +38,7 @@ record PendingAck(
     }
 
     /** A group may forbid renewals, which must not fail the acknowledgements of other records. */
-    boolean goesWith(PendingAck other) {
+    boolean canBatchWith(PendingAck other) {
         return (type == AcknowledgeType.RENEW) == (other.type == AcknowledgeType.RENEW);
     }
 

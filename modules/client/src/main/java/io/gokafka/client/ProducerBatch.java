@@ -42,7 +42,7 @@ final class ProducerBatch {
     private int attemptsNeverSent;
     private int attempts;
     private int refusals;
-    private @Nullable Answer answer;
+    private @Nullable AppendOutcome answer;
 
     /** Creates an empty batch with a size limit in bytes. */
     ProducerBatch(int capacity, int limit, Compression compression, Deadline deadline) {
@@ -97,7 +97,7 @@ final class ProducerBatch {
     }
 
     /** Assigns or replaces its producer identity and sequence number for a topic's log. */
-    void number(long producerId, short epoch, int sequence, int ofTopic, boolean transactional) {
+    void number(long producerId, short epoch, int sequence, int topicIndex, boolean transactional) {
         RecordBatchBuilder source = encoded == null ? builder : rebuilt(encoded);
         source.producer(producerId, epoch, sequence);
         if (transactional) {
@@ -105,7 +105,7 @@ final class ProducerBatch {
         }
         encoded = RewrittenBatch.compressedIfSmaller(source.build(), compression);
         numbered = true;
-        topic = ofTopic;
+        topic = topicIndex;
         uncertain = false; // a batch is only renumbered when it is known not to be in the log
         refusals = 0;
     }
@@ -130,7 +130,7 @@ final class ProducerBatch {
     }
 
     /** False if the transport reported every attempt as unsent. Used only in messages. */
-    boolean mayHaveLeft() {
+    boolean mayHaveBeenSent() {
         return attemptsNeverSent < attempts;
     }
 
@@ -140,10 +140,10 @@ final class ProducerBatch {
     }
 
     /** Completes the futures, with the records starting at this position. */
-    void succeed(TopicPartition partition, Answer.Appended place) {
+    void succeed(TopicPartition partition, AppendOutcome.Appended appended) {
         for (int i = 0; i < futures.size(); i++) {
-            long offset = place.baseOffset() < 0 ? -1 : place.baseOffset() + i;
-            long timestamp = place.appendTime() < 0 ? timestamps[i] : place.appendTime();
+            long offset = appended.baseOffset() < 0 ? -1 : appended.baseOffset() + i;
+            long timestamp = appended.appendTime() < 0 ? timestamps[i] : appended.appendTime();
             futures.get(i).complete(new RecordMetadata(partition, offset, timestamp));
         }
         settled.countDown();
@@ -174,25 +174,25 @@ final class ProducerBatch {
     }
 
     /** Records an attempt's outcome, ignoring duplicates and those of earlier attempts. */
-    boolean answered(int attempt, Answer given) {
+    boolean answered(int attempt, AppendOutcome outcome) {
         if (attempt != attempts || answer != null) {
             return false;
         }
-        answer = given;
-        uncertain |= given instanceof Answer.Failed failed && failed.uncertain();
-        if (given instanceof Answer.Failed failed && failed.wasNeverSent()) {
+        answer = outcome;
+        uncertain |= outcome instanceof AppendOutcome.Failed failed && failed.uncertain();
+        if (outcome instanceof AppendOutcome.Failed failed && failed.wasNeverSent()) {
             attemptsNeverSent++;
         }
         return true;
     }
 
     /** The outcome of the last attempt, once it is known. */
-    Optional<Answer> answer() {
+    Optional<AppendOutcome> answer() {
         return Optional.ofNullable(answer);
     }
 
     boolean isAppended() {
-        return answer instanceof Answer.Appended;
+        return answer instanceof AppendOutcome.Appended;
     }
 
     private static RecordBatchBuilder rebuilt(RecordBatch batch) {

@@ -62,9 +62,9 @@ public record ProducerConfig(
     }
 
     /** A copy with a different acknowledgement level. */
-    public ProducerConfig withAcks(Acks when) {
+    public ProducerConfig withAcks(Acks level) {
         return new ProducerConfig(
-                when, linger, batchSize, deliveryTimeout, bufferMemory, maxInFlight, maxRecordBytes, compression);
+                level, linger, batchSize, deliveryTimeout, bufferMemory, maxInFlight, maxRecordBytes, compression);
     }
 
     /** A copy with a different linger time. */

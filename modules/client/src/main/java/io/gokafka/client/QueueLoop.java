@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueLoop implements Runnable {
     private static final Duration FETCH_WAIT = Duration.ofMillis(500);
-    private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * A record that no thread asks for is returned after this time, since an expired lock, a close or a crash would use up one of its
@@ -62,7 +62,7 @@ final class QueueLoop implements Runnable {
     private final Backoff backoff;
     private final Duration requestTimeout;
     private final Mailbox mailbox = new Mailbox();
-    private final Receivers receivers;
+    private final QueueReceivers receivers;
     private final ShareRoutes routes;
 
     /** Ordered by last fetch, with the most recent last. */
@@ -84,11 +84,11 @@ final class QueueLoop implements Runnable {
         this.cluster = cluster;
         this.backoff = backoff;
         this.requestTimeout = client.requestTimeout();
-        this.receivers = new Receivers(client.operationTimeout());
+        this.receivers = new QueueReceivers(client.operationTimeout());
         this.routes = new ShareRoutes(cluster, backoff);
     }
 
-    void receive(Receivers.Call call) {
+    void receive(QueueReceivers.Call call) {
         if (!mailbox.post(() -> receivers.add(call))) {
             call.result().complete(List.of());
         }
@@ -107,7 +107,7 @@ final class QueueLoop implements Runnable {
     void heartbeatFailed(RequestException failure) {
         mailbox.post(() -> {
             if (failure.code().isRetriable()) {
-                receivers.failedForNow(failure);
+                receivers.failedTransiently(failure);
             } else {
                 receivers.failed(failure);
             }
@@ -135,7 +135,7 @@ final class QueueLoop implements Runnable {
         mailbox.post(() -> {
             isStopped = true;
             closer = caller;
-            closeBy = Deadline.in(MAX_CLOSE);
+            closeBy = Deadline.in(CLOSE_TIMEOUT);
         });
     }
 
@@ -289,11 +289,11 @@ final class QueueLoop implements Runnable {
     /** A broker may not know a new partition or a new group yet. */
     private void report(Failure why) {
         if (why.code().isRetriable()
-                || ShareSession.isAboutTheSession(why)
+                || ShareSession.isSessionError(why)
                 || why.code() == ErrorCode.UNKNOWN_PARTITION
                 || why.code() == ErrorCode.UNKNOWN_GROUP
                 || why.code() == ErrorCode.FENCED_STATE_EPOCH) {
-            receivers.failedForNow(why.toException());
+            receivers.failedTransiently(why.toException());
         } else {
             receivers.failed(why.toException());
         }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Refuses to send dead letters back to a topic where they would do harm. Not thread-safe. */
 final class RedriveCheck {
-    private static final int NAMED_GROUPS = 5;
+    private static final int MAX_LISTED_GROUPS = 5;
 
     private final GokafkaClient client;
     private final Caller caller;
@@ -35,7 +35,7 @@ final class RedriveCheck {
      * Throws {@link RequestException} if a dead letter names an existing topic that the group does not read. Anyone who can write to the
      * dead-letter topic can forge one, and the redrive would then read or write that topic with its own user's permissions.
      */
-    void trust(DeadLetter letter) {
+    void checkOrigin(DeadLetter letter) {
         String topic = letter.partition().topic();
         if (redrive.isForced() || trusted.contains(topic)) {
             return;
@@ -64,7 +64,7 @@ final class RedriveCheck {
     }
 
     /** Throws {@link RequestException} unless the topic exists and may receive the records. */
-    void allow(String topic) {
+    void checkTarget(String topic) {
         if (allowed.contains(topic)) {
             return;
         }
@@ -104,7 +104,7 @@ final class RedriveCheck {
                 .filter(group -> !group.name().equals(redrive.group()))
                 .filter(group -> topicsOf(group).anyMatch(topic::equals))
                 .map(ListGroups.Group::name)
-                .limit(NAMED_GROUPS)
+                .limit(MAX_LISTED_GROUPS)
                 .toList();
     }
 

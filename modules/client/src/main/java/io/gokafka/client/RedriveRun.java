@@ -29,15 +29,15 @@ import java.util.function.BiConsumer;
  * again does not loop forever.
  */
 final class RedriveRun {
-    private static final int LETTERS_IN_A_TRANSACTION = 500;
-    private static final int BYTES_IN_A_TRANSACTION = 16 << 20;
-    private static final int NAMED_MISSING = 10;
+    private static final int MAX_LETTERS_PER_TRANSACTION = 500;
+    private static final int MAX_BYTES_PER_TRANSACTION = 16 << 20;
+    private static final int MAX_LISTED_MISSING = 10;
 
     /** A larger record gets its own transaction, so that if the target rejects it, other records are not aborted too. */
-    private static final int LARGE_RECORD = 256 << 10;
+    private static final int LARGE_RECORD_BYTES = 256 << 10;
 
     /** A new leader repeats only its predecessor's last dead letters, so duplicates are close together. */
-    private static final int REMEMBERED_LETTERS = 100_000;
+    private static final int DEDUPLICATION_WINDOW = 100_000;
 
     /** A record may have fit its topic only when compressed. Every Kafka client reads gzip without an extra library. */
     private static final ProducerConfig COMPRESSING = ProducerConfig.defaults().withCompression(Compression.GZIP);
@@ -135,7 +135,7 @@ final class RedriveRun {
     private void read(
             TopicPartition partition, RedriveProgress before, long end, BiConsumer<List<ProducerRecord>, Long> sink) {
         ConsumerConfig config =
-                ConsumerConfig.defaults().withAutoCommit(false).withMaxPollRecords(LETTERS_IN_A_TRANSACTION);
+                ConsumerConfig.defaults().withAutoCommit(false).withMaxPollRecords(MAX_LETTERS_PER_TRANSACTION);
         try (Consumer consumer = client.consumer(config)) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, before.offset());
@@ -174,7 +174,7 @@ final class RedriveRun {
                 "topic '" + refused.record.topic() + "' rejected the record for the dead letter at offset "
                         + refused.letter + " of " + letters + ": "
                         + cause.failure().message()
-                        + ". Raise the topic's max.message.bytes, or " + passOver(letters, refused.letter + 1));
+                        + ". Raise the topic's max.message.bytes, or " + skipAdvice(letters, refused.letter + 1));
     }
 
     /** Emits groups of records, each with the offset that follows their dead letters. */
@@ -193,14 +193,14 @@ final class RedriveRun {
                 throw e;
             }
             long size = record.map(RedriveRun::bytesOf).orElse(0L);
-            if (size > LARGE_RECORD && !records.isEmpty()) {
+            if (size > LARGE_RECORD_BYTES && !records.isEmpty()) {
                 sink.accept(records, letter.offset());
                 records.clear();
             }
             record.ifPresent(one -> records.add(new Resend(one, letter.offset())));
             bytes += size;
-            if (size > LARGE_RECORD
-                    || bytes >= BYTES_IN_A_TRANSACTION
+            if (size > LARGE_RECORD_BYTES
+                    || bytes >= MAX_BYTES_PER_TRANSACTION
                     || letter.offset() == letters.getLast().offset()) {
                 sink.accept(records, letter.offset() + 1);
                 records.clear();
@@ -237,10 +237,10 @@ final class RedriveRun {
             return Optional.empty();
         }
         if (copy.isEmpty() || redrive.target().isEmpty()) {
-            check.trust(letter);
+            check.checkOrigin(letter);
         }
         Optional<Record> content = copy.or(() -> original(letter, read));
-        if (content.isEmpty() && ++missing <= NAMED_MISSING) {
+        if (content.isEmpty() && ++missing <= MAX_LISTED_MISSING) {
             firstMissing.add(letter.origin());
         }
         return content.map(dead -> resend(letter, dead));
@@ -253,19 +253,19 @@ final class RedriveRun {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
                     doubt.get() + ". Send it anyway with --force, or "
-                            + passOver(read.topicPartition(), read.offset() + 1));
+                            + skipAdvice(read.topicPartition(), read.offset() + 1));
         }
         return found;
     }
 
-    private String passOver(TopicPartition letters, long next) {
+    private String skipAdvice(TopicPartition letters, long next) {
         return "skip the dead letter with: gokafka groups reset " + redrive.progressGroup() + " --create --topic "
                 + letters.topic() + " --partition " + letters.partition() + " --to " + next;
     }
 
     private ProducerRecord resend(DeadLetter letter, Record dead) {
         String topic = redrive.target().orElse(letter.partition().topic());
-        check.allow(topic);
+        check.checkTarget(topic);
         ProducerRecord record =
                 ProducerRecord.of(topic, dead.key(), dead.value()).withHeaders(letter.headersForResend(dead));
         // A re-created topic may have fewer partitions.
@@ -281,7 +281,7 @@ final class RedriveRun {
             duplicates++;
             return true;
         }
-        if (seen.size() > REMEMBERED_LETTERS) {
+        if (seen.size() > DEDUPLICATION_WINDOW) {
             seen.removeFirst();
         }
         return false;

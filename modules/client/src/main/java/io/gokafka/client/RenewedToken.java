@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 final class RenewedToken implements Supplier<String> {
     /** The lifetime assumed for a token whose source does not give one. */
-    static final Duration USUAL_LIFETIME = Duration.ofMinutes(1);
+    static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(1);
 
     private static final System.Logger LOG = System.getLogger(RenewedToken.class.getName());
     private static final long MIN_PAUSE_MILLIS = 500;

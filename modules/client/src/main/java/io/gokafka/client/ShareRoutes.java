@@ -64,17 +64,17 @@ final class ShareRoutes {
     void failed(TopicPartition partition, HostPort broker, Failure why, long now) {
         int failures = pauses.getOrDefault(partition, new Pause(0, now)).failures() + 1;
         pauses.put(partition, new Pause(failures, now + backoff.nanosAfter(failures)));
-        doubt(partition, broker, why);
+        reportFailure(partition, broker, why);
         cluster.refreshInBackground();
     }
 
     /** Records that a broker did not respond. */
     void failed(HostPort broker, Failure why) {
-        assigned.forEach(partition -> doubt(partition, broker, why));
+        assigned.forEach(partition -> reportFailure(partition, broker, why));
         cluster.refreshInBackground();
     }
 
-    private void doubt(TopicPartition partition, HostPort broker, Failure why) {
+    private void reportFailure(TopicPartition partition, HostPort broker, Failure why) {
         cluster.leader(partition)
                 .filter(leader -> leader.address().equals(broker))
                 .ifPresent(leader -> cluster.failed(partition, leader, why));

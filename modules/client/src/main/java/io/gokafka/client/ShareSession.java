@@ -43,7 +43,7 @@ final class ShareSession {
     private final Backoff backoff;
     private final AckQueue acks = new AckQueue();
     private Set<TopicPartition> wanted = Set.of();
-    private Set<TopicPartition> told = Set.of();
+    private Set<TopicPartition> sentPartitions = Set.of();
     private int epoch = ShareFetch.OPEN;
     private boolean isBroken;
     private boolean isOpening;
@@ -143,14 +143,14 @@ final class ShareSession {
     /** The next fetch. A fetch that opens the session does not wait, so no acknowledgement overtakes it. */
     ShareFetch fetch(int maxRecords, Duration wait, long now) {
         isOpening = mustOpen();
-        Set<TopicPartition> known = isOpening ? Set.of() : told;
+        Set<TopicPartition> known = isOpening ? Set.of() : sentPartitions;
         epoch = isOpening ? ShareFetch.OPEN : epoch;
         isBroken = false;
         Duration maxWait = isOpening ? Duration.ZERO : wait;
         fetching = maxWait.isZero() ? Fetching.AT_ONCE : Fetching.WAITING;
         sentAt = now;
         isFetchNext = false;
-        told = wanted;
+        sentPartitions = wanted;
         return new ShareFetch(
                 config.group(),
                 member,
@@ -174,7 +174,7 @@ final class ShareSession {
     /** Pending acknowledgements are abandoned if not even a new session can be opened. */
     void fetchFailed(Failure why, long now) {
         fetching = Fetching.NO;
-        breakOff(now);
+        invalidate(now);
         if (isOpening) {
             PendingAck.answer(acks.clear(), PendingAck.refused(why));
         }
@@ -234,7 +234,7 @@ final class ShareSession {
             sent.forEach(acks::putBack);
             return;
         }
-        breakOff(now);
+        invalidate(now);
         ackAttempts++;
         sent.forEach(batch -> fail(batch, why));
     }
@@ -242,7 +242,7 @@ final class ShareSession {
     private void fail(AckQueue.Batch batch, Failure why) {
         if (Outcomes.mayHaveHappened(why.code())) {
             PendingAck.answer(batch.acks(), PendingAck.unknown(why));
-        } else if ((isAboutTheSession(why) || why.code() == ErrorCode.OVERLOADED) && ackAttempts < MAX_ATTEMPTS) {
+        } else if ((isSessionError(why) || why.code() == ErrorCode.OVERLOADED) && ackAttempts < MAX_ATTEMPTS) {
             acks.putBack(batch);
         } else {
             PendingAck.answer(batch.acks(), PendingAck.refused(why));
@@ -258,12 +258,12 @@ final class ShareSession {
         return new ShareAcknowledge(config.group(), member, ShareFetch.CLOSE, List.of());
     }
 
-    static boolean isAboutTheSession(Failure why) {
+    static boolean isSessionError(Failure why) {
         return why.code() == ErrorCode.SHARE_SESSION_NOT_FOUND || why.code() == ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     }
 
     /** After a failed request, it is unknown which epoch the broker expects. */
-    private void breakOff(long now) {
+    private void invalidate(long now) {
         isBroken = true;
         pausedUntil = now + backoff.nanosAfter(++failures);
     }

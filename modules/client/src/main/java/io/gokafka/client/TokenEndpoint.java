@@ -28,7 +28,7 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
 
     private static final int BACKOFF_MILLIS = 100;
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int MAX_ANSWER_BYTES = 256 << 10;
+    private static final int MAX_RESPONSE_BYTES = 256 << 10;
 
     /** Blocks until it has a token. If the provider stays unavailable, the exception's cause is an {@link OperationTimeoutException}. */
     RenewedToken.Token fetch() {
@@ -90,8 +90,8 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
         }
     }
 
-    private int millis(String key, int usual) {
-        String value = properties.get(key).orElse(Integer.toString(usual));
+    private int millis(String key, int defaultMillis) {
+        String value = properties.get(key).orElse(Integer.toString(defaultMillis));
         if (!value.matches("\\d{1,9}")) {
             throw new ConfigException(key + " in " + properties.file() + " is '" + value
                     + "'; must be between 0 and 999999999 milliseconds");
@@ -142,7 +142,8 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
                     ? connection.getInputStream()
                     : connection.getErrorStream()) {
                 return new TokenResponse(
-                        status, in == null ? "" : new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
+                        status,
+                        in == null ? "" : new String(in.readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8));
             }
         } finally {
             connection.disconnect();

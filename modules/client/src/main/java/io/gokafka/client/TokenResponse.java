@@ -24,7 +24,7 @@ record TokenResponse(int status, String json) {
                 .map(SECONDS::matcher)
                 .filter(Matcher::lookingAt)
                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds.group())))
-                .orElse(RenewedToken.USUAL_LIFETIME);
+                .orElse(RenewedToken.DEFAULT_LIFETIME);
         return field("access_token")
                 .filter(BEARER_TOKEN.asMatchPredicate())
                 .map(text -> new RenewedToken.Token(text, lifetime));

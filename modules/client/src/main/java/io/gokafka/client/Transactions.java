@@ -39,7 +39,7 @@ public final class Transactions {
      * it coordinates.
      */
     public List<ListTransactions.Transaction> list() {
-        return caller.everyBroker(new ListTransactions()).stream()
+        return caller.askAllBrokers(new ListTransactions()).stream()
                 .flatMap(result -> result.transactions().stream())
                 .collect(Collectors.toMap(
                         ListTransactions.Transaction::transactionalId, each -> each, (first, _) -> first, TreeMap::new))

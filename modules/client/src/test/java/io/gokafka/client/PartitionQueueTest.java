@@ -22,27 +22,27 @@ class PartitionQueueTest {
     }
 
     /** Sends the only batch, and answers it. */
-    private ProducerBatch answered(Answer answer) throws InterruptedException {
+    private ProducerBatch answered(AppendOutcome answer) throws InterruptedException {
         append(deadline);
         ProducerBatch batch =
-                assertInstanceOf(Step.Transmit.class, queue.next(false)).batch();
+                assertInstanceOf(SenderStep.Transmit.class, queue.next(false)).batch();
         queue.answered(batch, queue.begin(batch).orElseThrow(), answer);
         return batch;
     }
 
     @Test
     void batchWhoseFuturesAreBeingCompletedIsStillWaitedFor() throws InterruptedException {
-        ProducerBatch batch = answered(new Answer.Appended(0, -1));
-        assertInstanceOf(Step.Acknowledge.class, queue.next(false));
-        assertEquals(Optional.of(batch), queue.hurry());
+        ProducerBatch batch = answered(new AppendOutcome.Appended(0, -1));
+        assertInstanceOf(SenderStep.Acknowledge.class, queue.next(false));
+        assertEquals(Optional.of(batch), queue.sendNow());
     }
 
     @Test
     void batchWhoseFuturesAreBeingFailedIsStillWaitedFor() throws InterruptedException {
-        ProducerBatch batch = answered(Answer.Failed.certainly(Failure.of(ErrorCode.CORRUPT_BATCH, "damaged")));
-        assertInstanceOf(Step.Recover.class, queue.next(false));
+        ProducerBatch batch = answered(AppendOutcome.Failed.definite(Failure.of(ErrorCode.CORRUPT_BATCH, "damaged")));
+        assertInstanceOf(SenderStep.Recover.class, queue.next(false));
         queue.removeOldest();
-        assertEquals(Optional.of(batch), queue.hurry());
+        assertEquals(Optional.of(batch), queue.sendNow());
     }
 
     @Test
@@ -52,8 +52,8 @@ class PartitionQueueTest {
                 deadline.nanos() + Deadline.nanosOf(CONFIG.deliveryTimeout().dividedBy(8)));
         append(deadline);
         append(soon);
-        assertEquals(deadline, queue.hurry().orElseThrow().deadline());
+        assertEquals(deadline, queue.sendNow().orElseThrow().deadline());
         append(late);
-        assertEquals(late, queue.hurry().orElseThrow().deadline());
+        assertEquals(late, queue.sendNow().orElseThrow().deadline());
     }
 }

@@ -13,11 +13,11 @@ class PartitionStateTest {
     @Test
     void offsetCountsAsSoughtOnlyUntilSomethingIsReadThere() {
         state.seek(5);
-        state.add(new Chunk(List.of(), 5, 0));
+        state.add(new FetchedChunk(List.of(), 5, 0));
         state.recheck();
         assertEquals(Optional.of(new StartRule.Recheck(5, true)), state.rule());
         state.seek(5);
-        state.add(new Chunk(List.of(), 10, 100));
+        state.add(new FetchedChunk(List.of(), 10, 100));
         state.recheck();
         assertEquals(Optional.of(new StartRule.Recheck(10, false)), state.rule());
     }

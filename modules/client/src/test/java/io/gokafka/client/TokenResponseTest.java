@@ -22,7 +22,7 @@ class TokenResponseTest {
     void tokenWithoutAValidLifetimeGetsTheDefault() {
         for (String lifetime : List.of("null", "-1", "\"soon\"", "[]")) {
             assertEquals(
-                    Optional.of(new RenewedToken.Token("a", RenewedToken.USUAL_LIFETIME)),
+                    Optional.of(new RenewedToken.Token("a", RenewedToken.DEFAULT_LIFETIME)),
                     new TokenResponse(200, "{\"access_token\": \"a\", \"expires_in\": " + lifetime + "}").token());
         }
     }

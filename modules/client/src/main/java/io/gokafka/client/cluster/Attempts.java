@@ -20,7 +20,7 @@ final class Attempts {
     private int failures;
     private boolean uncertain;
     private long unknownTopicSince;
-    private String told = "";
+    private String previousFailure = "";
 
     Attempts(String what, Deadline deadline, Backoff backoff, Caller.TimeoutFactory timeouts) {
         this.what = what;
@@ -54,7 +54,7 @@ final class Attempts {
         if (deadline.passed()) {
             throw timeout(where, failure);
         }
-        told = failure.code() + ": " + failure.getMessage();
+        previousFailure = failure.code() + ": " + failure.getMessage();
     }
 
     /**
@@ -90,6 +90,8 @@ final class Attempts {
 
     /** The last attempt gets only the remaining time. If that cut it short, the attempt before it has the real reason for the failure. */
     private String before(RequestException last) {
-        return last.code() == ErrorCode.TIMEOUT && !told.isEmpty() ? "; previous error: " + told : "";
+        return last.code() == ErrorCode.TIMEOUT && !previousFailure.isEmpty()
+                ? "; previous error: " + previousFailure
+                : "";
     }
 }

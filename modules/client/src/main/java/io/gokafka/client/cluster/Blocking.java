@@ -48,9 +48,8 @@ public final class Blocking {
         if (cause instanceof RequestException e) {
             return e;
         }
-        RequestException defect =
-                new RequestException(ErrorCode.INTERNAL, "the transport failed unexpectedly: " + cause);
-        defect.initCause(cause);
-        return defect;
+        RequestException bug = new RequestException(ErrorCode.INTERNAL, "the transport failed unexpectedly: " + cause);
+        bug.initCause(cause);
+        return bug;
     }
 }

@@ -112,7 +112,7 @@ public final class Caller {
     }
 
     /** Sends a request to all live brokers in parallel. */
-    public <R extends Response> List<R> everyBroker(Request<R> request) {
+    public <R extends Response> List<R> askAllBrokers(Request<R> request) {
         return repeat(request.getClass().getSimpleName(), operation(), () -> {
             List<BrokerInfo> brokers =
                     cluster.ask(new Metadata(List.of(), false, false)).brokers();
@@ -127,7 +127,7 @@ public final class Caller {
     }
 
     /** Sends a request once to all live brokers in parallel, and returns the responses that arrive in time. */
-    public <R extends Response> List<R> whoeverAnswers(Request<R> request, Duration atMost) {
+    public <R extends Response> List<R> askLiveBrokers(Request<R> request, Duration atMost) {
         List<CompletableFuture<Optional<R>>> answers =
                 metadata(new Metadata(List.of(), false, false)).brokers().stream()
                         .filter(b -> b.alive() && b.endpoint(cluster.endpoint()).isPresent())
@@ -143,7 +143,7 @@ public final class Caller {
     /**
      * Sends a request once, in parallel, to the brokers that have responded before. Returns the responses that arrive in time, by address.
      */
-    public <R extends Response> Map<HostPort, R> whoeverHasAnswered(Request<R> request, Duration atMost) {
+    public <R extends Response> Map<HostPort, R> askKnownBrokers(Request<R> request, Duration atMost) {
         Map<HostPort, CompletableFuture<R>> asked = new HashMap<>();
         cluster.connections()
                 .answered()

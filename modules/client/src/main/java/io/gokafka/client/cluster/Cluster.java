@@ -35,8 +35,8 @@ public final class Cluster {
     private final List<HostPort> bootstrap;
     private final String endpoint;
     private final MetadataCache cache;
-    private final HedgedAsk hedged;
-    private final long restNanos;
+    private final HedgedRequest hedged;
+    private final long minRefreshIntervalNanos;
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final AtomicInteger turn = new AtomicInteger();
     private final Object refreshLock = new Object();
@@ -54,9 +54,9 @@ public final class Cluster {
         this.bootstrap = bootstrap;
         this.endpoint = endpoint;
         this.cache = new MetadataCache(endpoint);
-        this.hedged = new HedgedAsk(connections, requestTimeout);
-        this.restNanos = backoff.nanosAfter(1);
-        this.refreshedAt = System.nanoTime() - restNanos;
+        this.hedged = new HedgedRequest(connections, requestTimeout);
+        this.minRefreshIntervalNanos = backoff.nanosAfter(1);
+        this.refreshedAt = System.nanoTime() - minRefreshIntervalNanos;
     }
 
     /** The connections to its brokers. */
@@ -75,7 +75,7 @@ public final class Cluster {
         all.addAll(cache.addresses());
         List<HostPort> order = new ArrayList<>();
         List<HostPort> failed = new ArrayList<>();
-        all.forEach(address -> (connections.failedLately(address) ? failed : order).add(address));
+        all.forEach(address -> (connections.failedRecently(address) ? failed : order).add(address));
         if (!order.isEmpty()) {
             Collections.rotate(order, -Math.floorMod(turn.getAndIncrement(), order.size()));
         }
@@ -104,13 +104,13 @@ public final class Cluster {
      * this is the leader.
      */
     public Optional<HostPort> replica(TopicPartition partition, int turn) {
-        List<HostPort> able = known(partition.topic()).stream()
+        List<HostPort> reachable = known(partition.topic()).stream()
                 .flatMap(v -> v.replicas(partition.partition()).stream())
-                .filter(address -> !connections.failedLately(address))
+                .filter(address -> !connections.failedRecently(address))
                 .toList();
-        return able.isEmpty()
+        return reachable.isEmpty()
                 ? leader(partition).map(Leader::address)
-                : Optional.of(able.get(Math.floorMod(turn, able.size())));
+                : Optional.of(reachable.get(Math.floorMod(turn, reachable.size())));
     }
 
     /** Updates the cache after a request to a supposed leader has failed. */
@@ -149,7 +149,7 @@ public final class Cluster {
     /** Returns the running or just finished refresh, or starts a new one. It completes with whether a broker responded. */
     private CompletableFuture<Boolean> startRefresh() {
         synchronized (refreshLock) {
-            if (refresh != null && (!refresh.isDone() || System.nanoTime() - refreshedAt < restNanos)) {
+            if (refresh != null && (!refresh.isDone() || System.nanoTime() - refreshedAt < minRefreshIntervalNanos)) {
                 return refresh;
             }
             CompletableFuture<Boolean> started = new CompletableFuture<>();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connections implements AutoCloseable {
     /** How long an address that failed is tried after the others. */
-    private static final long SHUNNED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DEPRIORITIZED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientTransport transport;
     private final RequestContext context;
@@ -71,9 +71,9 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Whether the address could not be reached, or timed out, within the last second. */
-    boolean failedLately(HostPort address) {
+    boolean failedRecently(HostPort address) {
         Long at = failedAt.get(address);
-        return at != null && System.nanoTime() - at < SHUNNED_NANOS;
+        return at != null && System.nanoTime() - at < DEPRIORITIZED_NANOS;
     }
 
     @Override

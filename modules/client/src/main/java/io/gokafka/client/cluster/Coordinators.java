@@ -20,20 +20,20 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Coordinators {
     private final Cluster cluster;
-    private final HedgedAsk ask;
+    private final HedgedRequest ask;
     private final Search search;
     private final Map<String, HostPort> known = new ConcurrentHashMap<>();
 
     /** Looks up the coordinator for a name. */
     @FunctionalInterface
     private interface Search {
-        BrokerInfo find(HedgedAsk ask, String name, List<HostPort> addresses);
+        BrokerInfo find(HedgedRequest ask, String name, List<HostPort> addresses);
     }
 
     private Coordinators(Cluster cluster, Duration timeout, Search search) {
         this.cluster = cluster;
         this.search = search;
-        this.ask = new HedgedAsk(cluster.connections(), timeout);
+        this.ask = new HedgedRequest(cluster.connections(), timeout);
     }
 
     /** The group coordinators. */
@@ -70,7 +70,7 @@ final class Coordinators {
 
     /** Forgets the coordinator if the failure shows that it has moved or is unreachable. */
     void failed(String name, Failure failure) {
-        if (Outcomes.asksForAnother(failure.code())) {
+        if (Outcomes.needsRerouting(failure.code())) {
             known.remove(name);
             Optional<HostPort> hint = failure.leader().flatMap(b -> b.endpoint(cluster.endpoint()));
             hint.ifPresent(address -> known.put(name, address));

@@ -88,11 +88,11 @@ final class MetadataCache {
         List<Optional<Leader>> leaders = new ArrayList<>();
         List<List<HostPort>> replicas = new ArrayList<>();
         for (Metadata.Partition partition : topic.partitions()) {
-            Optional<Leader> told = partition
+            Optional<Leader> reported = partition
                     .leader()
                     .flatMap(id -> Optional.ofNullable(addresses.get(id)))
                     .map(address -> new Leader(address, partition.term(), false));
-            leaders.add(newer(same.flatMap(o -> o.leader(leaders.size())), told));
+            leaders.add(newer(same.flatMap(o -> o.leader(leaders.size())), reported));
             replicas.add(partition.available().stream()
                     .flatMap(id -> Optional.ofNullable(addresses.get(id)).stream())
                     .toList());
@@ -105,13 +105,13 @@ final class MetadataCache {
         return text.matches("[1-9]\\d{0,8}") ? Integer.parseInt(text) : Integer.MAX_VALUE;
     }
 
-    private static Optional<Leader> newer(Optional<Leader> known, Optional<Leader> told) {
-        if (known.isEmpty() || told.isEmpty()) {
-            return told.or(() -> known);
+    private static Optional<Leader> newer(Optional<Leader> known, Optional<Leader> reported) {
+        if (known.isEmpty() || reported.isEmpty()) {
+            return reported.or(() -> known);
         }
         long before = known.get().term();
-        boolean isNews = told.get().term() > before
-                || (told.get().term() == before && !known.get().hinted());
-        return isNews ? told : known;
+        boolean isNewer = reported.get().term() > before
+                || (reported.get().term() == before && !known.get().hinted());
+        return isNewer ? reported : known;
     }
 }

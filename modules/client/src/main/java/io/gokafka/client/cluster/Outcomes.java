@@ -15,7 +15,7 @@ public final class Outcomes {
     }
 
     /** Whether the request should perhaps go to a different broker now. */
-    public static boolean asksForAnother(ErrorCode code) {
+    public static boolean needsRerouting(ErrorCode code) {
         return switch (code) {
             case OVERLOADED, CONCURRENT_TRANSACTIONS -> false;
             default -> code.isRetriable();

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** A message from another thread to the consumer's thread, which alone changes the consumer's state. */
-sealed interface Event {
+sealed interface ConsumerEvent {
     /** Wakes the consumer's thread because external state has changed. */
-    record Nudge() implements Event {}
+    record Nudge() implements ConsumerEvent {}
 
     /**
      * A fetch has completed.
@@ -19,7 +19,7 @@ sealed interface Event {
      * @param reserved the bytes reserved for its response
      * @param parts the outcome for each partition
      */
-    record Fetched(HostPort broker, int reserved, List<Part> parts) implements Event {}
+    record Fetched(HostPort broker, int reserved, List<Part> parts) implements ConsumerEvent {}
 
     /**
      * What a fetch requested from one partition.
@@ -34,18 +34,18 @@ sealed interface Event {
         Wanted wanted();
 
         /** The fetch succeeded, with or without new records. */
-        record Records(Wanted wanted, Chunk chunk, Optional<UUID> topicId) implements Part {}
+        record Records(Wanted wanted, FetchedChunk chunk, Optional<UUID> topicId) implements Part {}
 
         /** The fetch failed. */
         record Failed(Wanted wanted, Failure why) implements Part {}
     }
 
     /** A position was found. */
-    record Positioned(PartitionState state, int generation, long offset) implements Event {}
+    record Positioned(PartitionState state, int generation, long offset) implements ConsumerEvent {}
 
     /** The position depends on an open transaction, so the lookup must be retried. */
-    record Undecided(PartitionState state, int generation) implements Event {}
+    record Undecided(PartitionState state, int generation) implements ConsumerEvent {}
 
     /** A position was not found. */
-    record NotPositioned(PartitionState state, int generation, RuntimeException why) implements Event {}
+    record NotPositioned(PartitionState state, int generation, RuntimeException why) implements ConsumerEvent {}
 }

@@ -4,14 +4,14 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 
 /** The outcome of an attempt to append a batch. */
-sealed interface Answer {
+sealed interface AppendOutcome {
     /**
      * The batch is in the log.
      *
      * @param baseOffset the offset of its first record; -1 if unknown
      * @param appendTime the timestamp that the broker assigned; -1 if it kept the records' own
      */
-    record Appended(long baseOffset, long appendTime) implements Answer {}
+    record Appended(long baseOffset, long appendTime) implements AppendOutcome {}
 
     /**
      * The attempt failed.
@@ -19,8 +19,8 @@ sealed interface Answer {
      * @param why the failure
      * @param uncertain whether the batch may nevertheless be in the log, now or later
      */
-    record Failed(Failure why, boolean uncertain) implements Answer {
-        static Failed certainly(Failure why) {
+    record Failed(Failure why, boolean uncertain) implements AppendOutcome {
+        static Failed definite(Failure why) {
             return new Failed(why, false);
         }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Detects concurrent use by a second thread. It is reentrant, so that a listener can call the consumer. */
-final class OneThread {
+final class SingleThreadGuard {
     private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
     private int depth;
 

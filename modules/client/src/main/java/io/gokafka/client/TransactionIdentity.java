@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
  *
  * <p>Not thread-safe.
  */
-final class Identity {
+final class TransactionIdentity {
     private final TransactionConfig config;
     private final Caller caller;
 
@@ -30,7 +30,7 @@ final class Identity {
     private CompletableFuture<ProducerIdentity> next;
 
     /** Starts fencing earlier instances in the background. */
-    Identity(TransactionConfig config, Caller caller) {
+    TransactionIdentity(TransactionConfig config, Caller caller) {
         this.config = config;
         this.caller = caller;
         this.next = ask();
@@ -78,8 +78,8 @@ final class Identity {
                 Optional.of(new InitProducer.Transactional(config.transactionalId(), config.timeout(), last)));
         return CompletableFuture.supplyAsync(
                 () -> {
-                    InitProducer.Result given = caller.ask(request);
-                    return new ProducerIdentity(given.producerId(), given.producerEpoch());
+                    InitProducer.Result assigned = caller.ask(request);
+                    return new ProducerIdentity(assigned.producerId(), assigned.producerEpoch());
                 },
                 Thread::startVirtualThread);
     }

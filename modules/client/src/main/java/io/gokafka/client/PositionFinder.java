@@ -25,16 +25,16 @@ import java.util.function.LongSupplier;
  *
  * <p>Confined to the consumer's thread.
  */
-final class Positioner {
+final class PositionFinder {
     /** How often to retry for offsets that an open transaction is changing. */
     private static final long UNSTABLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ConsumerConfig config;
     private final Caller caller;
-    private final Consumer<Event> events;
+    private final Consumer<ConsumerEvent> events;
     private final Map<String, UUID> firstRead = new ConcurrentHashMap<>();
 
-    Positioner(ConsumerConfig config, Caller caller, Consumer<Event> events) {
+    PositionFinder(ConsumerConfig config, Caller caller, Consumer<ConsumerEvent> events) {
         this.config = config;
         this.caller = caller;
         this.events = events;
@@ -82,17 +82,17 @@ final class Positioner {
                 Blocking.pause(UNSTABLE_PAUSE_NANOS, "an open transaction");
             }
         } catch (RuntimeException e) {
-            lookups.forEach(l -> events.accept(new Event.NotPositioned(l.state(), l.generation(), e)));
+            lookups.forEach(l -> events.accept(new ConsumerEvent.NotPositioned(l.state(), l.generation(), e)));
             return;
         }
         for (Lookup lookup : lookups) {
             CommittedOffset found = known.offsets().get(lookup.partition());
             if (known.unstable().contains(lookup.partition())) {
-                events.accept(new Event.Undecided(lookup.state(), lookup.generation()));
+                events.accept(new ConsumerEvent.Undecided(lookup.state(), lookup.generation()));
             } else if (found == null || found.offset() < 0) {
                 start(lookup, () -> offset(lookup));
             } else {
-                events.accept(new Event.Positioned(lookup.state(), lookup.generation(), found.offset()));
+                events.accept(new ConsumerEvent.Positioned(lookup.state(), lookup.generation(), found.offset()));
             }
         }
     }
@@ -103,11 +103,11 @@ final class Positioner {
 
     private void start(Lookup lookup, LongSupplier offset) {
         Thread.startVirtualThread(() -> {
-            Event event;
+            ConsumerEvent event;
             try {
-                event = new Event.Positioned(lookup.state(), lookup.generation(), offset.getAsLong());
+                event = new ConsumerEvent.Positioned(lookup.state(), lookup.generation(), offset.getAsLong());
             } catch (RuntimeException e) {
-                event = new Event.NotPositioned(lookup.state(), lookup.generation(), e);
+                event = new ConsumerEvent.NotPositioned(lookup.state(), lookup.generation(), e);
             }
             events.accept(event);
         });
@@ -139,13 +139,13 @@ final class Positioner {
     }
 
     private long configured(TopicPartition partition) {
-        return config.startFrom() == StartFrom.EARLIEST || wasCreatedAgain(partition.topic())
+        return config.startFrom() == StartFrom.EARLIEST || wasRecreated(partition.topic())
                 ? earliest(partition)
                 : latest(partition);
     }
 
     /** Every record in a re-created topic is newer than this consumer's start. */
-    private boolean wasCreatedAgain(String topic) {
+    private boolean wasRecreated(String topic) {
         UUID first = firstRead.get(topic);
         return first != null && !first.equals(caller.topic(topic, false).id());
     }

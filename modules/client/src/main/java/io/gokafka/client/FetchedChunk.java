@@ -16,13 +16,13 @@ import java.util.List;
  * @param nextOffset the offset after them and after anything that was skipped
  * @param bytes their size on the wire
  */
-record Chunk(List<Record> records, long nextOffset, int bytes) {
+record FetchedChunk(List<Record> records, long nextOffset, int bytes) {
     /**
      * Decodes batches, skipping control batches, aborted transactions and records before an offset.
      *
      * @throws InvalidBatchException if they are corrupt
      */
-    static Chunk decode(ByteBuffer batches, AbortedBatches aborted, long from) {
+    static FetchedChunk decode(ByteBuffer batches, AbortedBatches aborted, long from) {
         List<Record> records = new ArrayList<>();
         long next = from;
         for (RecordBatch batch : RecordBatches.in(batches)) {
@@ -32,7 +32,7 @@ record Chunk(List<Record> records, long nextOffset, int bytes) {
             }
             next = Math.max(next, batch.nextOffset());
         }
-        return new Chunk(records, next, batches.remaining());
+        return new FetchedChunk(records, next, batches.remaining());
     }
 
     private static void addFrom(long from, RecordBatch batch, List<Record> records) {

@@ -32,34 +32,34 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Confined to the consumer's thread, except for {@link #wakeup} and {@link #nudge}.
  */
-final class Reader {
+final class ConsumerReader {
     private final ConsumerConfig config;
     private final Duration timeout;
     private final Cluster cluster;
     private final Backoff backoff;
     private final Map<TopicPartition, PartitionState> states = new LinkedHashMap<>();
-    private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
-    private final Map<TopicPartition, Trouble> troubles = new LinkedHashMap<>();
+    private final BlockingQueue<ConsumerEvent> events = new LinkedBlockingQueue<>();
+    private final Map<TopicPartition, PendingFailure> pendingFailures = new LinkedHashMap<>();
 
     /** The partitions of re-created topics. The group revokes them once, and drops the offsets committed until then. */
-    private final Map<TopicPartition, PartitionState> createdAgain = new HashMap<>();
+    private final Map<TopicPartition, PartitionState> recreated = new HashMap<>();
 
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean nudged = new AtomicBoolean();
     private final Fetcher fetcher;
-    private final Positioner positioner;
+    private final PositionFinder positioner;
     private boolean hasLost;
 
     /** A failure to report, unless the application seeks elsewhere first. */
-    private record Trouble(PartitionState state, int generation, RuntimeException why) {}
+    private record PendingFailure(PartitionState state, int generation, RuntimeException why) {}
 
-    Reader(ConsumerConfig config, ClientConfig client, Cluster cluster, Caller caller, Backoff backoff) {
+    ConsumerReader(ConsumerConfig config, ClientConfig client, Cluster cluster, Caller caller, Backoff backoff) {
         this.config = config;
         this.timeout = client.operationTimeout();
         this.cluster = cluster;
         this.backoff = backoff;
         this.fetcher = new Fetcher(config, client, cluster, events::add);
-        this.positioner = new Positioner(config, caller, events::add);
+        this.positioner = new PositionFinder(config, caller, events::add);
     }
 
     Set<TopicPartition> partitions() {
@@ -72,7 +72,7 @@ final class Reader {
     }
 
     private PartitionState newState(TopicPartition partition) {
-        PartitionState before = createdAgain.remove(partition);
+        PartitionState before = recreated.remove(partition);
         return before == null
                 ? new PartitionState(partition, new StartRule.Committed())
                 : before.resumed(config.autoCommit());
@@ -81,7 +81,8 @@ final class Reader {
     /** Stops reading all other partitions. */
     void keepOnly(Collection<TopicPartition> partitions) {
         Set<TopicPartition> kept = Set.copyOf(partitions);
-        hasLost |= states.values().stream().anyMatch(state -> state.isHanded() && !kept.contains(state.partition()));
+        hasLost |= states.values().stream()
+                .anyMatch(state -> state.hasUnsettledRecords() && !kept.contains(state.partition()));
         states.keySet().retainAll(kept);
     }
 
@@ -157,9 +158,9 @@ final class Reader {
     /** Throws any pending failure, once. */
     void throwFailure() {
         states.values().forEach(this::noteLongFailure);
-        Trouble first = null;
-        for (Iterator<Trouble> each = troubles.values().iterator(); each.hasNext() && first == null; ) {
-            Trouble next = each.next();
+        PendingFailure first = null;
+        for (Iterator<PendingFailure> each = pendingFailures.values().iterator(); each.hasNext() && first == null; ) {
+            PendingFailure next = each.next();
             each.remove();
             first = isCurrent(next.state(), next.generation()) ? next : null;
         }
@@ -169,7 +170,7 @@ final class Reader {
     }
 
     private void report(PartitionState state, RuntimeException why) {
-        troubles.put(state.partition(), new Trouble(state, state.generation(), why));
+        pendingFailures.put(state.partition(), new PendingFailure(state, state.generation(), why));
     }
 
     /** Waits for an event or a retry, and handles it. */
@@ -185,7 +186,7 @@ final class Reader {
             }
         }
         try {
-            Event event = events.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
+            ConsumerEvent event = events.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
             if (event != null) {
                 handle(event);
             }
@@ -196,7 +197,7 @@ final class Reader {
 
     void nudge() {
         if (nudged.compareAndSet(false, true)) {
-            events.add(new Event.Nudge());
+            events.add(new ConsumerEvent.Nudge());
         }
     }
 
@@ -222,31 +223,31 @@ final class Reader {
     }
 
     private void handleAll() {
-        Event event = events.poll();
+        ConsumerEvent event = events.poll();
         while (event != null) {
             handle(event);
             event = events.poll();
         }
     }
 
-    private void handle(Event event) {
+    private void handle(ConsumerEvent event) {
         switch (event) {
-            case Event.Nudge() -> nudged.set(false); // the waiting caller rechecks its state
-            case Event.Fetched fetched -> {
+            case ConsumerEvent.Nudge() -> nudged.set(false); // the waiting caller rechecks its state
+            case ConsumerEvent.Fetched fetched -> {
                 fetcher.ended(fetched);
                 fetched.parts().forEach(this::handle);
             }
-            case Event.Positioned(PartitionState state, int generation, long offset) -> {
+            case ConsumerEvent.Positioned(PartitionState state, int generation, long offset) -> {
                 if (isCurrent(state, generation)) {
                     state.positioned(offset);
                 }
             }
-            case Event.Undecided(PartitionState state, int generation) -> {
+            case ConsumerEvent.Undecided(PartitionState state, int generation) -> {
                 if (isCurrent(state, generation)) {
                     state.stillUnknown();
                 }
             }
-            case Event.NotPositioned(PartitionState state, int generation, RuntimeException why) -> {
+            case ConsumerEvent.NotPositioned(PartitionState state, int generation, RuntimeException why) -> {
                 if (isCurrent(state, generation)) {
                     state.failed(why, backoff, false);
                     report(state, why); // it was already retried for the operation timeout
@@ -255,30 +256,32 @@ final class Reader {
         }
     }
 
-    private void handle(Event.Part part) {
+    private void handle(ConsumerEvent.Part part) {
         if (!isCurrent(part.wanted().state(), part.wanted().generation())) {
             return;
         }
         switch (part) {
-            case Event.Part.Records(Event.Wanted wanted, Chunk chunk, Optional<UUID> topicId) -> {
+            case ConsumerEvent.Part.Records(
+                    ConsumerEvent.Wanted wanted,
+                    FetchedChunk chunk,
+                    Optional<UUID> topicId) -> {
                 topicId.ifPresent(
                         id -> positioner.noteRead(wanted.state().partition().topic(), id));
-                if (topicId.filter(wanted.state()::isAnotherTopic).isPresent()) {
-                    config.group()
-                            .ifPresent(_ -> createdAgain.put(wanted.state().partition(), wanted.state()));
+                if (topicId.filter(wanted.state()::isRecreatedTopic).isPresent()) {
+                    config.group().ifPresent(_ -> recreated.put(wanted.state().partition(), wanted.state()));
                     wanted.state().seek(new StartRule.Earliest()); // every record in the new topic is unread
                     return;
                 }
                 wanted.state().add(chunk);
                 if (isAnyReplica() && chunk.nextOffset() <= wanted.offset()) {
-                    wanted.state().askAnother();
+                    wanted.state().tryNextReplica();
                 }
             }
-            case Event.Part.Failed(Event.Wanted wanted, Failure why) -> failed(wanted, why);
+            case ConsumerEvent.Part.Failed(ConsumerEvent.Wanted wanted, Failure why) -> failed(wanted, why);
         }
     }
 
-    private void failed(Event.Wanted wanted, Failure why) {
+    private void failed(ConsumerEvent.Wanted wanted, Failure why) {
         PartitionState state = wanted.state();
         boolean isHinted = why.leader().isPresent() && !isAnyReplica();
         state.failed(why.toException(), backoff, isHinted || isAnyReplica()); // another replica may work
@@ -289,7 +292,7 @@ final class Reader {
             // after the timeout
         } else if (!why.code().isRetriable()) {
             report(state, why.toException());
-        } else if (Outcomes.asksForAnother(why.code())) {
+        } else if (Outcomes.needsRerouting(why.code())) {
             wanted.leader().ifPresent(asked -> cluster.failed(state.partition(), asked, why));
             if (!isHinted) {
                 cluster.refreshInBackground();

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>Confined to the consumer's thread, although background commits run on their own threads.
  */
-final class Committer {
-    private static final System.Logger LOG = System.getLogger(Committer.class.getName());
+final class OffsetCommitter {
+    private static final System.Logger LOG = System.getLogger(OffsetCommitter.class.getName());
 
     private final String group;
     private final Caller caller;
@@ -39,7 +39,7 @@ final class Committer {
         Optional<CommitOffsets.Member> next(CommitOffsets.Member refused);
     }
 
-    Committer(String group, Caller caller, MemberIdentity identity) {
+    OffsetCommitter(String group, Caller caller, MemberIdentity identity) {
         this.group = group;
         this.caller = caller;
         this.identity = identity;
@@ -66,11 +66,11 @@ final class Committer {
                 commit(number, offsets, deadline);
             } catch (RequestException | OperationTimeoutException e) {
                 // A member rejoins by itself, but a rejected consumer with its own assignment needs an operator.
-                boolean isLasting = e instanceof RequestException rejected
+                boolean isPermanent = e instanceof RequestException rejected
                         && rejected.code() == ErrorCode.UNKNOWN_MEMBER
                         && identity.current().isEmpty();
                 LOG.log(
-                        isLasting ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                        isPermanent ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
                         "Offset commit failed for group {0}: {1}",
                         group,
                         e.getMessage());
@@ -114,8 +114,9 @@ final class Committer {
             store(new CommitOffsets(group, member, offsets, transaction), deadline);
         } catch (RequestException e) {
             // The coordinator may have bumped the epoch in a heartbeat response that has not arrived yet.
-            boolean late = e.code() == ErrorCode.STALE_MEMBER_EPOCH || e.code() == ErrorCode.FENCED_MEMBER_EPOCH;
-            Optional<CommitOffsets.Member> next = late ? member.flatMap(identity::next) : Optional.empty();
+            boolean isStaleEpoch =
+                    e.code() == ErrorCode.STALE_MEMBER_EPOCH || e.code() == ErrorCode.FENCED_MEMBER_EPOCH;
+            Optional<CommitOffsets.Member> next = isStaleEpoch ? member.flatMap(identity::next) : Optional.empty();
             if (next.isEmpty()) {
                 throw e;
             }

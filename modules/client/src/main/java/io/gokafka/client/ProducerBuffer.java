@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p><b>Threading.</b> Thread-safe.
  */
-final class MemoryBudget {
+final class ProducerBuffer {
     private final long total;
     private final Runnable pressure;
     private final ReentrantLock lock = new ReentrantLock();
@@ -18,7 +18,7 @@ final class MemoryBudget {
     private long free;
 
     /** @param pressure runs, without the lock, when a thread starts waiting, so that lingering batches can be sent */
-    MemoryBudget(long total, Runnable pressure) {
+    ProducerBuffer(long total, Runnable pressure) {
         this.total = total;
         this.free = total;
         this.pressure = pressure;
@@ -42,7 +42,7 @@ final class MemoryBudget {
     }
 
     /** Releases bytes. */
-    void give(long bytes) {
+    void release(long bytes) {
         lock.lock();
         try {
             free += bytes;

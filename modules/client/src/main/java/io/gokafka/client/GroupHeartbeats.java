@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Keeps a member in its group. It has its own thread, so that an application can take its time between polls. */
-final class Heartbeats implements Runnable {
+final class GroupHeartbeats implements Runnable {
     /** Shorter than the session timeout, so that a heartbeat to a dead coordinator leaves time for one to its successor. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(3);
 
@@ -19,7 +19,7 @@ final class Heartbeats implements Runnable {
     private final Duration timeout;
     private long interval;
 
-    Heartbeats(GroupMembership membership, Caller caller, Backoff backoff, Duration requestTimeout) {
+    GroupHeartbeats(GroupMembership membership, Caller caller, Backoff backoff, Duration requestTimeout) {
         this.membership = membership;
         this.caller = caller;
         this.backoff = backoff;

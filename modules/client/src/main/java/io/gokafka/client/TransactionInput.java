@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
  *
  * <p>Confined to the consumer's thread.
  */
-final class ReadInTransaction {
-    private final Reader reader;
-    private final Commits commits;
-    private final OneThread thread;
+final class TransactionInput {
+    private final ConsumerReader reader;
+    private final CommitPolicy commits;
+    private final SingleThreadGuard thread;
     private Map<TopicPartition, Long> offsets = Map.of();
 
-    ReadInTransaction(Reader reader, Commits commits, OneThread thread) {
+    TransactionInput(ConsumerReader reader, CommitPolicy commits, SingleThreadGuard thread) {
         this.reader = reader;
         this.commits = commits;
         this.thread = thread;
     }
 
     /** Whether something was read since the last transaction. */
-    boolean isAny() {
+    boolean hasRecords() {
         return reader.hasLost() || reader.states().stream().anyMatch(PartitionState::isUnsettled);
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Matches acquired records with the threads waiting for them, and passes failures to those threads. Not thread-safe. */
-final class Receivers {
+final class QueueReceivers {
     /** A call of {@code receive}. The caller completes the result with no records when it times out. */
     record Call(int maxRecords, CompletableFuture<List<Delivery>> result) {}
 
@@ -23,7 +23,7 @@ final class Receivers {
     private @Nullable Deadline outageReportedAt;
 
     /** @param timeout how long everything may keep failing before a receiver is told */
-    Receivers(Duration timeout) {
+    QueueReceivers(Duration timeout) {
         this.timeout = timeout;
     }
 
@@ -62,7 +62,7 @@ final class Receivers {
         records.removeIf(record -> record.lockLeft().isZero()); // another member may have it by now
         boolean hasServed = false;
         while (!calls.isEmpty() && !records.isEmpty()) {
-            hasServed |= hand(calls.removeFirst());
+            hasServed |= deliver(calls.removeFirst());
         }
         while (toReport != null && !calls.isEmpty()) {
             toReport = calls.removeFirst().result().completeExceptionally(toReport) ? null : toReport;
@@ -70,12 +70,12 @@ final class Receivers {
         return hasServed;
     }
 
-    private boolean hand(Call call) {
-        List<HeldRecord> some = records.stream().limit(call.maxRecords()).toList();
-        if (!call.result().complete(List.copyOf(some))) {
+    private boolean deliver(Call call) {
+        List<HeldRecord> delivered = records.stream().limit(call.maxRecords()).toList();
+        if (!call.result().complete(List.copyOf(delivered))) {
             return false;
         }
-        for (HeldRecord record : some) {
+        for (HeldRecord record : delivered) {
             records.removeFirst();
             if (record.hasWaitedLong()) {
                 var _ = record.renew(); // the worker expects a full lock duration
@@ -96,7 +96,7 @@ final class Receivers {
     }
 
     /** Records a transient failure. */
-    void failedForNow(RequestException failure) {
+    void failedTransiently(RequestException failure) {
         if (outageReportedAt == null) {
             outageReportedAt = Deadline.in(timeout);
         } else if (outageReportedAt.passed()) {

@@ -20,30 +20,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Confined to the consumer's thread.
  */
-final class Commits {
+final class CommitPolicy {
     /** The longest wait for a final commit, before partitions are revoked or the consumer closes. */
-    private static final Duration MAX_LAST = Duration.ofSeconds(5);
+    private static final Duration FINAL_COMMIT_TIMEOUT = Duration.ofSeconds(5);
 
     private final ConsumerConfig config;
     private final Duration operationTimeout;
     private final Caller caller;
-    private final Reader reader;
-    private final @Nullable Committer committer;
-    private Committer.@Nullable MemberIdentity member;
+    private final ConsumerReader reader;
+    private final @Nullable OffsetCommitter committer;
+    private OffsetCommitter.@Nullable MemberIdentity member;
     private Deadline next;
 
-    Commits(ConsumerConfig config, ClientConfig client, Caller caller, Reader reader) {
+    CommitPolicy(ConsumerConfig config, ClientConfig client, Caller caller, ConsumerReader reader) {
         this.config = config;
         this.operationTimeout = client.operationTimeout();
         this.caller = caller;
         this.reader = reader;
         this.committer = config.group()
-                .map(group -> new Committer(group, caller, new Identity()))
+                .map(group -> new OffsetCommitter(group, caller, new CurrentMember()))
                 .orElse(null);
         this.next = Deadline.in(config.autoCommitInterval());
     }
 
-    private final class Identity implements Committer.MemberIdentity {
+    private final class CurrentMember implements OffsetCommitter.MemberIdentity {
         @Override
         public Optional<CommitOffsets.Member> current() {
             return member == null ? Optional.empty() : member.current();
@@ -56,7 +56,7 @@ final class Commits {
     }
 
     /** Makes later commits use this member's identity. */
-    void commitAs(Committer.MemberIdentity identity) {
+    void commitAs(OffsetCommitter.MemberIdentity identity) {
         member = identity;
     }
 
@@ -67,17 +67,17 @@ final class Commits {
 
     /** Commits the current positions and waits. Deleted topics are skipped, since there is nothing to resume in them. */
     void commit() {
-        commitWhereThereIsTopic(reader.positions(), this::commit);
+        commitExistingTopics(reader.positions(), this::commit);
     }
 
     /** Commits offsets within a transaction, and waits until they are stored. */
     void commitWithin(CommitOffsets.InTransaction transaction, Map<TopicPartition, Long> offsets) {
-        commitWhereThereIsTopic(
+        commitExistingTopics(
                 new HashMap<>(offsets),
                 there -> committer().commitWithin(transaction, there, Deadline.in(operationTimeout)));
     }
 
-    private void commitWhereThereIsTopic(
+    private void commitExistingTopics(
             Map<TopicPartition, Long> positions, Consumer<Map<TopicPartition, Long>> committing) {
         try {
             committing.accept(positions);
@@ -114,7 +114,7 @@ final class Commits {
         reader.settle(offsets);
     }
 
-    private Committer committer() {
+    private OffsetCommitter committer() {
         if (committer == null) {
             throw new IllegalStateException("group '" + group() + "' has no committer");
         }
@@ -141,7 +141,8 @@ final class Commits {
         if (committer == null || !config.autoCommit()) {
             return;
         }
-        Duration timeout = operationTimeout.compareTo(MAX_LAST) < 0 ? operationTimeout : MAX_LAST;
+        Duration timeout =
+                operationTimeout.compareTo(FINAL_COMMIT_TIMEOUT) < 0 ? operationTimeout : FINAL_COMMIT_TIMEOUT;
         try {
             committer.commit(reader.positions(), Deadline.in(timeout));
         } catch (RequestException | OperationTimeoutException e) {

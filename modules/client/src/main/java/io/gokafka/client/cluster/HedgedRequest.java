@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Sends the same request to one broker after another, moving on as soon as one fails or is slow, and takes the first response. A dead
  * broker therefore costs a tenth of a second rather than a timeout.
  */
-final class HedgedAsk {
+final class HedgedRequest {
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Connections connections;
     private final Duration timeout;
 
-    HedgedAsk(Connections connections, Duration timeout) {
+    HedgedRequest(Connections connections, Duration timeout) {
         this.connections = connections;
         this.timeout = timeout;
     }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * <p>Confined to the partition's sender thread.
  */
-final class Numbering {
+final class SequenceNumbers {
     private final ProducerIds ids;
     private final Supplier<Optional<UUID>> topic;
     private final boolean transactional;
@@ -40,7 +40,7 @@ final class Numbering {
     }
 
     /** @param topic supplies the topic's current ID, which changes when it is re-created */
-    Numbering(ProducerIds ids, Supplier<Optional<UUID>> topic, boolean transactional) {
+    SequenceNumbers(ProducerIds ids, Supplier<Optional<UUID>> topic, boolean transactional) {
         this.ids = ids;
         this.topic = topic;
         this.transactional = transactional;
@@ -49,17 +49,17 @@ final class Numbering {
 
     /** Assigns a batch its sequence number. The identity must not be broken. */
     void number(ProducerBatch batch) {
-        batch.number(identity.producerId(), identity.producerEpoch(), nextSequence, topicNow(), transactional);
+        batch.number(identity.producerId(), identity.producerEpoch(), nextSequence, currentTopic(), transactional);
         nextSequence = RecordBatch.addSequence(nextSequence, batch.count());
     }
 
     /** Whether a batch was numbered for a topic that has since been re-created. */
-    boolean isOfOldTopic(ProducerBatch batch) {
-        return batch.topic() >= 0 && batch.topic() < topicNow();
+    boolean isForOldTopic(ProducerBatch batch) {
+        return batch.topic() >= 0 && batch.topic() < currentTopic();
     }
 
     /** The index of the topic that is believed to have the name now. */
-    private int topicNow() {
+    private int currentTopic() {
         Optional<UUID> now = topic.get();
         now.filter(id -> !topics.contains(id)).ifPresent(topics::add);
         return now.map(topics::indexOf).orElse(-1);
