@@ -31,7 +31,7 @@ public final class Tiering {
     }
 
     /** Lets the cluster delete the objects that it has retained since a recovery; see {@link ResumeTierDeletion}. */
-    public ResumeTierDeletion.Result resumeAllDeletion() {
+    public ResumeTierDeletion.Result resumeDeletion() {
         return caller.askWithLongTimeout(new ResumeTierDeletion(), _ -> Optional.empty());
     }
 

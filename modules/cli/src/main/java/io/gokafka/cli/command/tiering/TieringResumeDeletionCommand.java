@@ -21,7 +21,7 @@ public final class TieringResumeDeletionCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
         try (GokafkaClient client = connection.connect(invocation)) {
-            ResumeTierDeletion.Result result = client.tiering().resumeAllDeletion();
+            ResumeTierDeletion.Result result = client.tiering().resumeDeletion();
             int partitions = result.partitions();
             output.showLine(
                     invocation.out(),
