@@ -52,11 +52,7 @@ final class LayersTest {
     private static final Set<String> RELEASED_CYCLES = Set.of(
             "io.gokafka.api.security uses io.gokafka.api.request",
             "io.gokafka.api.tls uses io.gokafka.api.request",
-            "io.gokafka.api.tls uses io.gokafka.api.security",
-            "io.gokafka.client uses io.gokafka.client.cluster",
-            "io.gokafka.client uses io.gokafka.client.consumer",
-            "io.gokafka.client uses io.gokafka.client.producer",
-            "io.gokafka.client uses io.gokafka.client.transaction");
+            "io.gokafka.api.tls uses io.gokafka.api.security");
 
     private static final Pattern COMMENT_OR_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");
