@@ -1,4 +1,7 @@
-/** What a broker needs before it has a cluster: settings, clocks, the data directory's own files, and small tools. Knows no partition and no metadata. */
+/**
+ * What a broker needs before it has a cluster: settings, clocks, the data directory's own files, and small utilities. It knows nothing
+ * about partitions or metadata.
+ */
 module io.gokafka.support {
     requires transitive io.gokafka.api;
     requires transitive io.gokafka.common;
@@ -7,7 +10,7 @@ module io.gokafka.support {
     // Released API, which programs read through io.gokafka.broker.
     exports io.gokafka.broker.config;
 
-    // No API for programs: these packages may change in any version.
+    // Not an API for programs, so these packages may change in any version.
     exports io.gokafka.broker.clock;
     exports io.gokafka.broker.codec;
     exports io.gokafka.broker.datadir;

@@ -11,40 +11,43 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Asks the other members for their time, and gives the answers to the {@link ClusterClock}. While the clocks agree, each member is asked twice a
- * minute.
+ * Polls the other members for their time, and passes the responses to the {@link ClusterClock}. While the clocks agree, each member is
+ * polled twice a minute.
  *
- * <p>Threading: safe for use by several threads. {@link #pass} waits for the answers.
+ * <p>Thread-safe. {@link #pass} waits for the responses.
  */
 public final class ClockWatch {
     private static final System.Logger LOG = System.getLogger(ClockWatch.class.getName());
     private static final long INTERVAL_MILLIS = 30_000;
 
-    /** A broker that serves without an answer for so long believes its own clock. Retention must not wait for a dead broker for ever. */
+    /**
+     * A broker that has served this long without a response trusts its own clock, because retention must not wait forever for a dead
+     * broker.
+     */
     private static final long MAX_WAIT_MILLIS = Duration.ofMinutes(5).toMillis();
 
-    /** The founders of a cluster serve a moment before they know each other's addresses. */
+    /** A cluster's founders start serving shortly before they know each other's addresses. */
     private static final long QUIET_WAIT_MILLIS = 30_000;
 
-    /** The other members of the cluster. Safe for use by several threads. */
+    /** The other members of the cluster. Thread-safe. */
     public interface Members {
-        /** Their ids; empty while this broker does not know whether there are any. */
+        /** Their IDs; empty while this broker does not know whether there are any. */
         Optional<Set<BrokerId>> others();
 
         /** Whether this broker serves clients. */
         boolean isServing();
 
         /**
-         * Asks a member, and waits a few seconds at most.
+         * Asks a member for its time, waiting a few seconds at most.
          *
          * @throws RequestException if there is no response
          */
         ReportedTime ask(BrokerId member) throws InterruptedException;
     }
 
-    /** An answer, with the times of the question and of the answer on the steady clock. */
+    /** A response, with the monotonic times at which the request was sent and the response received. */
     private record Reading(ReportedTime answer, long asked, long answered) {
-        /** The member read its clock between the two times. A slow answer is no sign of a wrong clock. */
+        /** The member read its clock between those two times, so a slow response does not imply a wrong clock. */
         long offsetOf(long time, long own) {
             return Math.clamp(own, time - answered, time - asked);
         }
@@ -58,7 +61,6 @@ public final class ClockWatch {
     private long waitsSince;
     private volatile Optional<String> warning = Optional.empty();
 
-    /** Asks nobody yet. */
     public ClockWatch(ClusterClock clock, Members members) {
         this.clock = clock;
         this.members = members;
@@ -66,12 +68,12 @@ public final class ClockWatch {
         this.waitsSince = due;
     }
 
-    /** What is wrong with the time of this broker, and the remedy. Does not wait. */
+    /** What is wrong with this broker's time, and the remedy. Does not block. */
     public Optional<String> warning() {
         return warning;
     }
 
-    /** Compares the clocks if that is due. */
+    /** Compares the clocks if a comparison is due. */
     public void pass() throws InterruptedException {
         comparing.lockInterruptibly();
         try {

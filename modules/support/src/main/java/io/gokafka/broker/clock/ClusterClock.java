@@ -10,15 +10,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * The time of day that a majority of the brokers confirms. While the machine's clock agrees with the majority, this clock shows the machine's time.
+ * The wall-clock time that a majority of the brokers confirms. While the machine's clock agrees with the majority, this clock shows the
+ * machine's time.
  *
- * <p>Each reading checks the machine's clock against the steady clock. So a jump has no effect, not even for an instant, until a comparison has
- * confirmed the jump. A broker that cannot compare its clock with any other follows the machine's clock.
+ * <p>Every reading checks the machine's clock against the monotonic clock, so a jump has no effect, however briefly, until a comparison
+ * confirms it. A broker that cannot compare its clock with any other follows the machine's clock.
  *
- * <p>Threading: safe for use by several threads, without a lock. One thread at a time calls {@link #accept}.
+ * <p>Thread-safe and lock-free, except that only one thread at a time may call {@link #accept}.
  */
 public final class ClusterClock implements BrokerClock {
-    /** The machine's clock has jumped when it has moved by more milliseconds against the steady clock. */
+    /** The machine's clock has jumped if it moves by more than this many milliseconds relative to the monotonic clock. */
     private static final long JUMP = 1000;
 
     private final InstantSource machine;
@@ -38,9 +39,9 @@ public final class ClusterClock implements BrokerClock {
     private record State(TimeEstimate estimate, long own, long skew, long reached, boolean isSingleBroker) {}
 
     /**
-     * A clock that is yet to be compared.
+     * Creates a clock that has not been compared yet.
      *
-     * @param nanos a steady clock, as {@link System#nanoTime}
+     * @param nanos a monotonic clock like {@link System#nanoTime}
      */
     public ClusterClock(InstantSource machine, LongSupplier nanos) {
         this.machine = machine;
@@ -53,7 +54,7 @@ public final class ClusterClock implements BrokerClock {
         return Instant.ofEpochMilli(millis());
     }
 
-    /** In doubt, the latest possible time: a stored time that is too late deletes nothing. */
+    /** If uncertain, returns the latest possible time, because a timestamp that is too late causes no deletion. */
     @Override
     public long millis() {
         State now = state;
@@ -108,29 +109,29 @@ public final class ClusterClock implements BrokerClock {
         return Math.abs(difference) > ClockComparison.TOLERANCE ? difference : 0;
     }
 
-    /** The steady clock, in milliseconds from any origin. */
+    /** The monotonic clock, in milliseconds from an arbitrary origin. */
     public long steadyMillis() {
         return Math.floorDiv(nanos.getAsLong(), 1_000_000);
     }
 
-    /** The machine's time of day minus the steady clock, in milliseconds. */
+    /** The machine's wall-clock time minus the monotonic clock, in milliseconds. */
     public long machineOffset() {
         return machine.millis() - steadyMillis();
     }
 
-    /** Sets the listener for jumps of the clock. The listener runs at most once between two comparisons, and must not wait. */
+    /** Sets the listener for clock jumps. It runs at most once between two comparisons, and must not block. */
     public void onJump(Runnable listener) {
         onJump = listener;
     }
 
-    /** Goes by a comparison from now on. */
+    /** Adopts the result of a comparison. */
     public void accept(ClockComparison comparison) {
         long own = comparison.own();
         State before = state;
-        // A single broker is its own majority, also against the first broker that joins.
+        // A single broker is its own majority, even against the first broker that joins.
         TimeEstimate estimate = comparison.decide(
                 before.isSingleBroker() ? TimeEstimate.exactly(Basis.CONFIRMED, own) : before.estimate());
-        // The machine's clock may have moved together with the others while the questions were under way.
+        // The machine's clock may have moved together with the others while the requests were in flight.
         long ownNow = machineOffset();
         long ahead = Math.max(0, Math.min(own, ownNow) - estimate.latest());
         long behind = Math.max(0, estimate.earliest() - Math.max(own, ownNow));
@@ -138,12 +139,12 @@ public final class ClusterClock implements BrokerClock {
         jumpIsTold.set(false);
     }
 
-    /** Sets when this broker has served; empty while the broker does not serve. */
+    /** Sets the periods in which this broker has served; empty while it is not serving. */
     public void setUptime(Optional<Uptime> known) {
         uptime = known;
     }
 
-    /** The answer to another broker's question. */
+    /** The response to another broker's request for the time. */
     public ReportedTime describe(BrokerId self) {
         State now = state;
         long time = machine.millis();
@@ -153,7 +154,7 @@ public final class ClusterClock implements BrokerClock {
         return new ReportedTime(self, time, now.isSingleBroker() ? time : confirmed);
     }
 
-    /** How far the machine's clock was ahead of the cluster's time at the last comparison; negative when it was behind. */
+    /** How far the machine's clock was ahead of the cluster's time at the last comparison; negative if it was behind. */
     public Duration skew() {
         return Duration.ofMillis(state.skew());
     }
@@ -163,7 +164,7 @@ public final class ClusterClock implements BrokerClock {
         return beyondTolerance(state.skew()) != 0;
     }
 
-    /** How far apart the clocks are when no majority decides between them; otherwise zero. */
+    /** How far apart the clocks are if no majority decides between them; otherwise zero. */
     public Duration doubt() {
         TimeEstimate estimate = state.estimate();
         return Duration.ofMillis(beyondTolerance(estimate.latest() - estimate.earliest()));

@@ -3,10 +3,10 @@ package io.gokafka.broker.clock;
 import io.gokafka.api.BrokerId;
 
 /**
- * The time of day that a broker tells the other brokers. Times are milliseconds since 1970.
+ * The time that a broker reports to its peers, in milliseconds since the epoch.
  *
- * @param broker the broker that answers
- * @param machineTime what the clock of the broker's machine shows
- * @param confirmedTime the time that a majority of the brokers last confirmed, plus the time that has passed since; 0 without a confirmation
+ * @param broker the responding broker
+ * @param machineTime the time on its machine's clock
+ * @param confirmedTime the time that a majority of the brokers last confirmed, plus the time elapsed since; 0 without a confirmation
  */
 public record ReportedTime(BrokerId broker, long machineTime, long confirmedTime) {}

@@ -1,19 +1,19 @@
 package io.gokafka.broker.clock;
 
 /**
- * What a broker knows of the time. Each bound is an offset: the time of day minus the broker's steady clock, in milliseconds.
+ * Bounds on the current time. Each is an offset: the wall-clock time minus the broker's monotonic clock, in milliseconds.
  *
- * @param earliest the time is not earlier
- * @param latest the time is not later
+ * @param earliest the lower bound
+ * @param latest the upper bound
  */
 record TimeEstimate(Basis basis, long earliest, long latest) {
-    /** Why the broker believes an estimate. */
+    /** What an estimate is based on. */
     enum Basis {
-        /** The machine's clock, which is yet to be compared. */
+        /** The machine's clock, which has not been compared yet. */
         NONE,
-        /** The machine's clock, because no other broker can tell the time. */
+        /** The machine's clock, because no other broker can report the time. */
         ALONE,
-        /** Some clocks, but no majority that agrees. */
+        /** Several clocks, but no majority agrees. */
         UNCONFIRMED,
         /** A majority, now or earlier. */
         CONFIRMED

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When a broker has served clients. Immutable. Times are milliseconds since 1970.
+ * The periods in which a broker has served clients, in milliseconds since the epoch. Immutable.
  *
- * @param first nothing is known of earlier times
- * @param last the broker was serving at this time
- * @param setBack the last time that the clock went back by more than a day: from the span's end to its start
+ * @param first the start of the record, before which nothing is known
+ * @param last the latest time at which the broker was serving
+ * @param setBack the last time that the clock went back by more than a day, from this span's end to its start
  * @param outages oldest first
  */
 public record Uptime(long first, long last, Span setBack, List<Span> outages) {
-    /** A shorter interruption counts as uptime. So restarts keep nothing for longer. */
+    /** A shorter interruption counts as uptime, so that restarts do not postpone expiry. */
     private static final long MIN_OUTAGE = Duration.ofHours(1).toMillis();
 
     private static final long DAY = Duration.ofDays(1).toMillis();
@@ -26,13 +26,13 @@ public record Uptime(long first, long last, Span setBack, List<Span> outages) {
     /** The time between two moments. */
     public record Span(long start, long end) {}
 
-    /** Of a broker that serves for the first time. */
+    /** The uptime of a broker that is serving for the first time. */
     public static Uptime beginningAt(long now) {
         return new Uptime(now, now, new Span(0, 0), List.of());
     }
 
     /**
-     * The broker serves now.
+     * Records that the broker is serving now.
      *
      * @param wasInterrupted whether the broker has not served since {@link #last}
      */
@@ -54,7 +54,7 @@ public record Uptime(long first, long last, Span setBack, List<Span> outages) {
     }
 
     /**
-     * Whether the broker has served for a span of milliseconds since a stored time.
+     * Whether the broker has served for this many milliseconds since a stored time.
      *
      * @param reached see {@link BrokerClock#reachedMillis}
      * @param now see {@link BrokerClock#millis}
@@ -67,7 +67,7 @@ public record Uptime(long first, long last, Span setBack, List<Span> outages) {
             Span outage = outages.get(i);
             served -= Math.max(0, outage.end() - Math.max(outage.start(), since));
         }
-        // The cluster may have been off just before this broker's first start.
+        // The cluster may have been down just before this broker's first start.
         return served >= span && reached - first >= Math.min(span, DAY);
     }
 }

@@ -1,4 +1,4 @@
-/** The time of day that the brokers agree on. See {@code docs/incidents/clocks.md}. */
+/** The wall-clock time that the brokers agree on. See {@code docs/incidents/clocks.md}. */
 @NullMarked
 package io.gokafka.broker.clock;
 

@@ -10,10 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Reads what {@link ByteWriter} wrote; throws a {@link RuntimeException} when the bytes are something else. Not
- * thread-safe.
- */
+/** Reads what {@link ByteWriter} wrote, and throws a {@link RuntimeException} for any other bytes. Not thread-safe. */
 public final class ByteReader {
     private final ByteBuffer buffer;
 
@@ -45,7 +42,7 @@ public final class ByteReader {
 
     public String text() {
         byte[] text = bytes();
-        return text.length == 0 ? "" : new String(text, StandardCharsets.UTF_8); // most offsets have no note
+        return text.length == 0 ? "" : new String(text, StandardCharsets.UTF_8); // most offsets have no metadata
     }
 
     public SortedSet<String> texts() {
@@ -86,14 +83,16 @@ public final class ByteReader {
         return buffer.hasRemaining();
     }
 
-    /** Nothing may be left over: bytes that nobody reads are a format that nobody knows. */
+    /** Checks that no bytes are left, since unread bytes would mean an unknown format. */
     public void end() {
         if (buffer.hasRemaining()) {
             throw new IllegalArgumentException(buffer.remaining() + " unexpected trailing bytes");
         }
     }
 
-    /** A length or count: every item takes a byte at least, so a larger one is damage, found before memory is taken. */
+    /**
+     * Reads a length or count. Every item takes at least one byte, so a larger value is corruption, which this detects before allocating.
+     */
     public int length() {
         int length = integer();
         if (length < 0 || length > buffer.remaining()) {

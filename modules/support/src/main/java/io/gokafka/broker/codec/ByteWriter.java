@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Writes values compactly: numbers as zigzag varints, texts and lists behind their length. Not thread-safe. */
+/** Writes values compactly: numbers as zigzag varints, and strings and lists prefixed with their length. Not thread-safe. */
 public final class ByteWriter {
     private ByteBuffer buffer = ByteBuffer.allocate(64);
 
@@ -43,14 +43,14 @@ public final class ByteWriter {
         return this;
     }
 
-    /** 0 when there is none, else 1 and the text. */
+    /** Writes 0 if it is empty, and otherwise 1 and the string. */
     public ByteWriter optional(Optional<String> text) {
         number(text.isPresent() ? 1 : 0);
         text.ifPresent(this::text);
         return this;
     }
 
-    /** Each topic once, its partitions as distances: most of them take one byte. */
+    /** Writes each topic once, with its partitions as deltas, most of which take one byte. */
     public ByteWriter partitions(SortedSet<TopicPartition> values) {
         SortedMap<String, SortedSet<Integer>> byTopic = new TreeMap<>();
         values.forEach(

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Fields that many records of the metadata have. */
+/** Field types that many metadata records share. */
 public final class StoredFields {
     private StoredFields() {}
 
-    /** Writes settings, after their count. */
+    /** Writes settings, prefixed with their count. */
     public static void writeConfigs(DataOutputStream out, Map<String, String> configs) throws IOException {
         out.writeInt(configs.size());
         for (Map.Entry<String, String> config : configs.entrySet()) {
@@ -22,7 +22,7 @@ public final class StoredFields {
         }
     }
 
-    /** Reads what {@link #writeConfigs} has written. */
+    /** Reads what {@link #writeConfigs} wrote. */
     public static Map<String, String> readConfigs(DataInputStream in) throws IOException {
         int count = StoredInput.count(in);
         Map<String, String> configs = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ public final class StoredFields {
         return configs;
     }
 
-    /** Writes texts, after their count. */
+    /** Writes strings, prefixed with their count. */
     public static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
         out.writeInt(texts.size());
         for (String text : texts) {
@@ -40,7 +40,7 @@ public final class StoredFields {
         }
     }
 
-    /** Reads what {@link #writeTexts} has written. */
+    /** Reads what {@link #writeTexts} wrote. */
     public static List<String> readTexts(DataInputStream in) throws IOException {
         List<String> texts = new ArrayList<>();
         for (int left = StoredInput.count(in); left > 0; left--) {
@@ -49,13 +49,13 @@ public final class StoredFields {
         return texts;
     }
 
-    /** Writes an id in 16 bytes. */
+    /** Writes a UUID as 16 bytes. */
     public static void writeUuid(DataOutputStream out, UUID id) throws IOException {
         out.writeLong(id.getMostSignificantBits());
         out.writeLong(id.getLeastSignificantBits());
     }
 
-    /** Reads what {@link #writeUuid} has written. */
+    /** Reads what {@link #writeUuid} wrote. */
     public static UUID readUuid(DataInputStream in) throws IOException {
         return new UUID(in.readLong(), in.readLong());
     }

@@ -5,11 +5,11 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 
-/** Checks for records and snapshots that are read by a {@link DataInputStream} over a {@link ByteArrayInputStream}. */
+/** Validation for records and snapshots that are read through a {@link DataInputStream} over a {@link ByteArrayInputStream}. */
 public final class StoredInput {
     private StoredInput() {}
 
-    /** Reads the size of a list or an array. Each element takes at least one byte, so a larger size is damage. */
+    /** Reads the size of a list or an array. Each element takes at least one byte, so a larger size is corruption. */
     public static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > in.available()) {
@@ -18,12 +18,12 @@ public final class StoredInput {
         return count;
     }
 
-    /** Reads an array that follows its size. */
+    /** Reads a length-prefixed array. */
     public static byte[] bytes(DataInputStream in) throws IOException {
         return in.readNBytes(count(in));
     }
 
-    /** Checks that all bytes were read. A count that is too low would otherwise drop a part of the state silently. */
+    /** Checks that all bytes were read. A count that is too low would otherwise silently drop part of the state. */
     public static void end(DataInputStream in) throws IOException {
         if (in.available() > 0) {
             throw new IOException(in.available() + " unexpected trailing bytes");

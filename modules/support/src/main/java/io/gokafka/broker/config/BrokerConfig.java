@@ -15,20 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A broker's own configuration; its plugins read theirs from the same {@link Settings}.
+ * A broker's own configuration. Its plugins read theirs from the same {@link Settings}.
  *
  * @param id its name
- * @param dataDirectory where it keeps everything; may not exist yet
+ * @param dataDirectory where it stores everything; may not exist yet
  * @param listeners the addresses of its own listeners
- * @param joinAddresses members of a cluster to join; empty when it starts one, or is a member already
- * @param raftPeers where other brokers listen for replication traffic, if that is not what is remembered of them
- * @param plugins the plugins it uses
- * @param durability what an acknowledgment means
- * @param log how its logs are kept
- * @param topics what topics are like by default
+ * @param joinAddresses members of the cluster to join; empty if it starts a new one, or is already a member
+ * @param raftPeers overrides for the remembered replication addresses of other brokers
+ * @param plugins the plugins that it uses
+ * @param durability what an acknowledgment guarantees
+ * @param log how its logs are stored
+ * @param topics the defaults for topics
  * @param retention what is deleted, and when
- * @param limits what it refuses
- * @param shutdownTimeout how long handing over leadership may take when it stops
+ * @param limits its size limits
+ * @param shutdownTimeout how long handing over leadership may take at shutdown
  */
 public record BrokerConfig(
         BrokerId id,
@@ -49,15 +49,15 @@ public record BrokerConfig(
     }
 
     /**
-     * The broker's own listeners; those of transports are the transports' business.
+     * The broker's own listeners, excluding those of transports.
      *
      * @param raft where it listens for other brokers
-     * @param raftAdvertised where they find it
+     * @param raftAdvertised the address that they connect to
      * @param http where it serves health and status; port 0 for any
-     * @param httpAdvertised where others find that, when it is not the address it is bound to
+     * @param httpAdvertised the advertised HTTP address, if it differs from the bound one
      */
     public record Listeners(HostPort raft, HostPort raftAdvertised, HostPort http, Optional<HostPort> httpAdvertised) {
-        /** Where others find the status server, given the address it got. */
+        /** The advertised address of the status server, given the address that it was bound to. */
         public HostPort httpAdvertised(HostPort bound) {
             return httpAdvertised.orElse(bound);
         }
@@ -66,7 +66,7 @@ public record BrokerConfig(
     /**
      * Plugins by name.
      *
-     * @param transports at least one, none twice
+     * @param transports at least one, without duplicates
      */
     public record PluginChoice(String storage, String consensus, List<String> transports) {
         public PluginChoice {
@@ -75,14 +75,14 @@ public record BrokerConfig(
     }
 
     /**
-     * What a topic or a group is like when nobody says otherwise.
+     * The defaults for topics and groups.
      *
-     * @param autoCreate whether first use creates a topic
-     * @param partitions of a topic that does not say
-     * @param replicationFactor of a topic that does not say, and of internal topics
-     * @param offsetsPartitions of the internal topic of consumer groups
-     * @param transactionsPartitions of the internal topic of transactions
-     * @param groups the times of groups, and between what a single group's must lie
+     * @param autoCreate whether a topic is created on first use
+     * @param partitions the default partition count
+     * @param replicationFactor the default replication factor, which internal topics use too
+     * @param offsetsPartitions the partition count of the consumer groups' internal topic
+     * @param transactionsPartitions the partition count of the transactions' internal topic
+     * @param groups the groups' default timeouts, and the bounds for a single group's
      */
     public record TopicDefaults(
             boolean autoCreate,
@@ -91,7 +91,7 @@ public record BrokerConfig(
             int offsetsPartitions,
             int transactionsPartitions,
             ConsumerTimes groups) {
-        /** With the defaults of groups, and as many partitions for transactions as for offsets. */
+        /** Uses the default group timeouts, and as many partitions for transactions as for offsets. */
         public TopicDefaults(boolean autoCreate, int partitions, int replicationFactor, int offsetsPartitions) {
             this(
                     autoCreate,
@@ -104,13 +104,13 @@ public record BrokerConfig(
     }
 
     /**
-     * What is deleted of topics that do not say, and when.
+     * The default retention of topics.
      *
-     * @param maxAgeMillis the age of records, in milliseconds; -1 for no limit
-     * @param maxBytes the size of a partition; -1 for no limit
-     * @param checkInterval how often it is looked at
-     * @param producerExpiration after how long a silent producer is forgotten
-     * @param compactionMemory bytes for the keys of a log that is compacted
+     * @param maxAgeMillis the maximum age of records, in milliseconds; -1 for no limit
+     * @param maxBytes the maximum size of a partition; -1 for no limit
+     * @param checkInterval how often partitions are checked
+     * @param producerExpiration how long an inactive producer is remembered
+     * @param compactionMemory the bytes available for the keys of a log being compacted
      */
     public record Retention(
             long maxAgeMillis,
@@ -120,10 +120,10 @@ public record BrokerConfig(
             long compactionMemory) {}
 
     /**
-     * How often a broker looks at its partitions.
+     * How often a broker checks its partitions.
      *
-     * @param retention for what is to be deleted
-     * @param compaction for what is to be compacted
+     * @param retention for records to delete
+     * @param compaction for records to compact
      */
     public record CheckIntervals(Duration retention, Duration compaction) {}
 
@@ -136,9 +136,9 @@ public record BrokerConfig(
     public record Limits(int maxRecordBytes, int maxRequestBytes) {}
 
     /**
-     * Reads it.
+     * Reads the configuration.
      *
-     * @throws ConfigException when a value is not allowed, or two do not go together
+     * @throws ConfigException if a value is invalid, or two values conflict
      */
     public static BrokerConfig from(Settings settings) {
         BrokerId id = settings.get(IdentityKeys.ID);

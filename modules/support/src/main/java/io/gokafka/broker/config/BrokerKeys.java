@@ -4,11 +4,11 @@ import io.gokafka.api.config.ConfigKey;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The keys that a broker understands whatever its plugins: those of this package's {@code *Keys} classes. */
+/** The keys that every broker understands regardless of its plugins, which are those in this package's {@code *Keys} classes. */
 public final class BrokerKeys {
     private BrokerKeys() {}
 
-    /** All of them, in the order of the reference. */
+    /** All keys, in the order of the reference. */
     public static List<ConfigKey<?>> all() {
         return Stream.of(
                         IdentityKeys.all(),

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings that a broker runs with, of its own and of its plugins. Immutable.
+ * The settings that a broker and its plugins run with. Immutable.
  *
- * @param settings what is set
- * @param keys all keys that there are
+ * @param settings the values that are set
+ * @param keys all known keys
  */
 public record BrokerSettings(Settings settings, List<ConfigKey<?>> keys) {
     public BrokerSettings {
         keys = List.copyOf(keys);
     }
 
-    /** All of them, by name; they change with a restart only. */
+    /** All settings, sorted by name. Changing any of them requires a restart. */
     public List<DescribeConfig.Entry> describe() {
         return keys.stream()
                 .map(this::describe)
@@ -40,7 +40,7 @@ public record BrokerSettings(Settings settings, List<ConfigKey<?>> keys) {
         try {
             return LoadedConfig.isUnset(key, text) ? text : settings.get(key);
         } catch (ConfigException notUsed) {
-            return text; // what is used was checked at the start
+            return text; // the values in use were validated at startup
         }
     }
 
@@ -48,7 +48,7 @@ public record BrokerSettings(Settings settings, List<ConfigKey<?>> keys) {
         return settings.isSet(key) && !LoadedConfig.isUnset(key, text) ? Source.BROKER : Source.DEFAULT;
     }
 
-    /** Sizes are shown in bytes, everything else as people write it. */
+    /** Sizes are shown in bytes, and everything else as users write it. */
     private static String text(Object value, String text) {
         return value instanceof Number ? value.toString() : text;
     }

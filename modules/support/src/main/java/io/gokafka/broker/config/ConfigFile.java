@@ -12,17 +12,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads a file of {@code key=value} lines in UTF-8. Lines that begin with {@code #} or {@code !} are comments.
- * A value is what stands behind
- * the first {@code =}, without the blanks around it: there are no quotes, no escapes and no comments behind it.
+ * Reads a file of {@code key=value} lines in UTF-8. Lines that begin with {@code #} or {@code !} are comments. A value is everything after
+ * the first {@code =}, with surrounding whitespace removed. There are no quotes, escapes or trailing comments.
  */
 final class ConfigFile {
     private static final long LARGEST = 1 << 20;
 
-    /** In a value: the folder of the file. So a folder with a configuration and its certificates can be copied anywhere. */
+    /** A placeholder for the file's directory, so that a directory with a configuration and its certificates can be copied anywhere. */
     private static final String FOLDER = "${config-dir}";
 
-    /** In a value: the name of this machine or container. So one file serves containers with any name. */
+    /** A placeholder for the name of this machine or container, so that one file can serve many containers. */
     private static final String HOST_NAME = "${hostname}";
 
     private final Path file;

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gathers a configuration from its sources. A later one goes over an earlier one: the keys' defaults, the configuration file, the
- * environment, the command line.
+ * Loads a configuration from its sources. In increasing order of precedence, these are the keys' defaults, the configuration file, the
+ * environment and the command line.
  */
 public final class ConfigLoader {
     private ConfigLoader() {}
 
     /**
-     * Reads the sources; which keys exist is checked later, by {@link LoadedConfig#resolve}, when the plugins are known.
+     * Reads the sources. {@link LoadedConfig#resolve} validates the keys later, once the plugins are known.
      *
-     * @param file the file that the user named; without one, the installation's {@code conf/gokafka.properties} if it is there
+     * @param file the file that the user named; otherwise the installation's {@code conf/gokafka.properties} is used if it exists
      * @param environment the process's environment; see {@link EnvironmentNames}
-     * @param overrides key to value, of flags and {@code --set}
-     * @throws ConfigException when the file cannot be read, or a line of it is no setting
+     * @param overrides the values from flags and {@code --set}, by key
+     * @throws ConfigException if the file cannot be read, or has a line that is not a setting
      */
     public static LoadedConfig load(
             Optional<Path> file, Map<String, String> environment, Map<String, String> overrides) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes what the keys say of themselves as documents: {@code docs/reference/configuration.md} and the configuration file of the image. A
- * test keeps both equal to the keys.
+ * Generates {@code docs/reference/configuration.md} and the image's configuration file from the keys. A test checks that both are up to
+ * date.
  */
 public final class ConfigReference {
     private static final int WIDTH = 120;
@@ -17,7 +17,7 @@ public final class ConfigReference {
      * Keys that belong together.
      *
      * @param title a heading
-     * @param keys in the order in which they are shown
+     * @param keys in display order
      */
     public record Section(String title, List<ConfigKey<?>> keys) {
         public Section {
@@ -39,7 +39,7 @@ public final class ConfigReference {
                 new Section("Console, metrics and logging", MonitoringKeys.all()));
     }
 
-    /** A table a section, in Markdown; sections without keys are left out. */
+    /** Renders one Markdown table per section, omitting sections without keys. */
     public static String markdown(String introduction, List<Section> sections) {
         StringBuilder out = new StringBuilder(introduction.strip()).append('\n');
         for (Section section : sections) {
@@ -52,7 +52,7 @@ public final class ConfigReference {
         return out.toString();
     }
 
-    /** A configuration file that sets nothing: each key is explained, and stands there with its default as a comment. */
+    /** Renders a configuration file that sets nothing, with each key's description and default as comments. */
     public static String properties(String introduction, List<Section> sections) {
         StringBuilder out = new StringBuilder(comment(introduction));
         for (Section section : sections) {

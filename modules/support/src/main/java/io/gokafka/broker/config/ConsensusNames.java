@@ -3,9 +3,9 @@ package io.gokafka.broker.config;
 import io.gokafka.api.BrokerId;
 import java.util.Optional;
 
-/** Tells whether a data directory, or another broker, has this broker's consensus. Earlier versions did not name theirs. */
+/** Checks whether a data directory or another broker uses the same consensus plugin as this broker. */
 public final class ConsensusNames {
-    /** This plugin came with the first version that names its consensus. */
+    /** A data directory that uses this plugin always names it. */
     public static final String JGROUPS_RAFT = "jgroups-raft";
 
     /** The stored name of the built-in engine. A data directory or a broker that names no consensus has this one. */
@@ -18,7 +18,7 @@ public final class ConsensusNames {
 
     private ConsensusNames() {}
 
-    /** The name that is stored and reported for a value of the setting {@code consensus}. */
+    /** The name that is stored and reported for a value of the {@code consensus} setting. */
     public static String stored(String configured) {
         return configured.equals(BUILTIN_ALIAS) ? BUILTIN : configured;
     }

@@ -8,19 +8,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How long the members of groups whose coordinator assigns may be silent; names and defaults are Kafka's.
+ * The timeouts of groups with server-side assignment, with Kafka's names and defaults.
  *
- * @param session a member that is not heard of for so long has left
- * @param heartbeat how often members are asked to be heard of; at most half of that
- * @param sessions what a single group may have instead of {@code session}
- * @param heartbeats what a single group may have instead of {@code heartbeat}
+ * @param session how long a member may be silent before it is removed
+ * @param heartbeat how often members must send a heartbeat; at most half of the session timeout
+ * @param sessions the range in which a group may override {@code session}
+ * @param heartbeats the range in which a group may override {@code heartbeat}
  */
 public record ConsumerTimes(Duration session, Duration heartbeat, Range sessions, Range heartbeats) {
     /**
-     * From a shortest to a longest time.
+     * An inclusive range of durations.
      *
-     * @param least the shortest
-     * @param most the longest, which is not shorter
+     * @param least the minimum
+     * @param most the maximum, which is not below the minimum
      */
     public record Range(Duration least, Duration most) {
         private static Range of(Settings settings, ConfigKey<Duration> least, ConfigKey<Duration> most) {
@@ -33,7 +33,7 @@ public record ConsumerTimes(Duration session, Duration heartbeat, Range sessions
             return range;
         }
 
-        /** Whether a time is within it. */
+        /** Whether a duration is in the range. */
         public boolean has(Duration time) {
             return time.compareTo(least) >= 0 && time.compareTo(most) <= 0;
         }
@@ -84,7 +84,7 @@ public record ConsumerTimes(Duration session, Duration heartbeat, Range sessions
     /**
      * Reads the settings.
      *
-     * @throws ConfigException when a value is not allowed
+     * @throws ConfigException if a value is invalid
      */
     public static ConsumerTimes from(Settings settings) {
         Duration session = settings.get(SESSION);

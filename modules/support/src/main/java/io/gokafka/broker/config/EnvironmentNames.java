@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Settings in environment variables: {@code GOKAFKA_} and the key in upper case, with {@code _} for {@code -} and {@code .}, as
- * {@code GOKAFKA_GRPC_ADDR} for {@code grpc-addr}. Two different characters become one, so a variable's key is found among the
- * known keys and not computed from its name.
+ * Maps settings to environment variables: {@code GOKAFKA_} followed by the key in uppercase, with {@code _} for {@code -} and {@code .},
+ * such as {@code GOKAFKA_GRPC_ADDR} for {@code grpc-addr}. The mapping is not reversible, so a variable's key is looked up among the known
+ * keys rather than computed from its name.
  */
 public final class EnvironmentNames {
     private static final String PREFIX = "GOKAFKA_";
 
-    /** What the launcher reads. */
+    /** The variables that the launcher reads. */
     private static final Set<String> LAUNCHER = Set.of(
             "GOKAFKA_HOME",
             "GOKAFKA_JVM_OPTS",
@@ -25,10 +25,13 @@ public final class EnvironmentNames {
             "GOKAFKA_MEMORY",
             "GOKAFKA_AOT_TRAIN");
 
-    /** What Kubernetes sets of every service in each container, behind the service's name: {@code GOKAFKA_0_SERVICE_HOST} of gokafka-0. */
+    /**
+     * The suffix of a variable that Kubernetes sets in each container for every service, such as {@code GOKAFKA_0_SERVICE_HOST} for
+     * gokafka-0.
+     */
     private static final String SERVICE_HOST = "_SERVICE_HOST";
 
-    /** What it sets beside that. */
+    /** The other variables that Kubernetes sets for a service. */
     private static final Pattern OF_SERVICE =
             Pattern.compile("_SERVICE_(HOST|PORT(_\\w+)?)|_PORT(_\\d+_[A-Z]+(_(PROTO|PORT|ADDR))?)?");
 

@@ -4,7 +4,7 @@ import io.gokafka.api.config.Settings;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Spares a new broker its {@code founding-wait} where no former peer can call. */
+/** Lets a new broker skip its {@code founding-wait} if no former peer could possibly contact it. */
 public final class FoundingWait {
 
     private FoundingWait() {}

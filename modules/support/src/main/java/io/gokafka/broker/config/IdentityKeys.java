@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who a broker is, where it listens and which cluster it joins. */
+/** A broker's identity, its listeners and the cluster that it joins. */
 public final class IdentityKeys {
-    /** In {@link #DATA_DIR}: stands for the broker's id. */
+    /** The placeholder for the broker's ID in {@link #DATA_DIR}. */
     static final String ID_PLACEHOLDER = "${id}";
 
     public static final ConfigKey<BrokerId> ID = new ConfigKey<>(

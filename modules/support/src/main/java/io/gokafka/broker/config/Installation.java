@@ -16,35 +16,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where gokafka is installed, and its configuration file when a command names none.
+ * Where gokafka is installed, and which configuration file to use if a command names none.
  *
- * @param home the folder that holds {@code bin}, {@code conf} and {@code plugins}; empty when gokafka does not run from an image
- * @param named the configuration file that the environment names, if it does
- * @param system where a machine keeps the configuration of its broker, outside of installations; the file need not exist
+ * @param home the directory that holds {@code bin}, {@code conf} and {@code plugins}; empty if gokafka is not running from an image
+ * @param named the configuration file that the environment names, if any
+ * @param system the machine-wide configuration file, outside any installation; it need not exist
  */
 public record Installation(Optional<Path> home, Optional<Path> named, Path system) {
     /** The system property that the launcher sets. */
     public static final String HOME_PROPERTY = "gokafka.home";
 
-    /** The environment's word for the configuration file. */
+    /** The environment variable that names the configuration file. */
     public static final String CONFIG_VARIABLE = "GOKAFKA_CONFIG";
 
     private static final Path SYSTEM = Path.of("/etc/gokafka/gokafka.properties");
 
-    /** One that has only the configuration within it. */
+    /** An installation that uses only its own configuration file. */
     public Installation(Optional<Path> home) {
         this(home, Optional.empty(), home.orElse(Path.of("")).resolve("no-other-file"));
     }
 
-    /** As the launcher and the environment say. */
+    /** The installation that the launcher and the environment describe. */
     public static Installation current() {
         return new Installation(path(System.getProperty(HOME_PROPERTY)), path(System.getenv(CONFIG_VARIABLE)), SYSTEM);
     }
 
     /**
-     * The file that is read when the command line names none: what the environment names, whether it exists or not; else the machine's
-     * ({@code /etc/gokafka/gokafka.properties}), if this user may read it and the installation's own sets nothing; else that one, if it is
-     * there.
+     * The file to read if the command line names none. This is the one that the environment names, whether or not it exists; otherwise the
+     * machine-wide {@code /etc/gokafka/gokafka.properties}, if this user can read it and the installation's own file sets nothing;
+     * otherwise the installation's own file, if it exists.
      */
     public Optional<Path> configFile() {
         boolean isSystems = named.isEmpty()
@@ -55,12 +55,12 @@ public record Installation(Optional<Path> home, Optional<Path> named, Path syste
         return isSystems ? Optional.of(system) : configFileForTrials();
     }
 
-    /** The same without the machine's, which is for one broker: not for several that are started to try something. */
+    /** Like {@link #configFile}, but ignoring the machine-wide file, which is meant for a single broker rather than a trial cluster. */
     public Optional<Path> configFileForTrials() {
         return named.or(this::ownFile);
     }
 
-    /** The configuration file of another installation in the same folder that sets something, as that of an older version. */
+    /** A nonempty configuration file of another installation in the same directory, such as an older version. */
     public Optional<Path> configuredNeighbour() {
         Optional<Path> folder =
                 home.map(path -> path.toAbsolutePath().normalize().getParent());
@@ -75,7 +75,7 @@ public record Installation(Optional<Path> home, Optional<Path> named, Path syste
                     .filter(Installation::setsSomething)
                     .max(Comparator.naturalOrder());
         } catch (IOException | UncheckedIOException e) {
-            return Optional.empty(); // a folder that may not be looked into
+            return Optional.empty(); // an unreadable directory
         }
     }
 
@@ -87,7 +87,7 @@ public record Installation(Optional<Path> home, Optional<Path> named, Path syste
         return Optional.of(home.resolve("conf").resolve("gokafka.properties")).filter(Files::isRegularFile);
     }
 
-    /** Whether the file has more than comments. One that cannot be read counts, so that its reader tells what is wrong. */
+    /** Whether the file has more than comments. An unreadable file counts, so that its reader reports the problem. */
     private static boolean setsSomething(Path file) {
         try {
             return !TextFiles.readLines(file).stream().allMatch(ConfigFile::isComment);
@@ -97,9 +97,9 @@ public record Installation(Optional<Path> home, Optional<Path> named, Path syste
     }
 
     /**
-     * The folders to look for plugins in: the installation's own, when there is one, and those of {@code plugin-dirs}.
+     * The directories to search for plugins: the installation's own, if any, and those in {@code plugin-dirs}.
      *
-     * @throws ConfigException when an entry of {@code plugin-dirs} is not a path
+     * @throws ConfigException if an entry of {@code plugin-dirs} is not a path
      */
     public List<Path> pluginFolders(Settings settings) {
         List<Path> folders = new ArrayList<>();

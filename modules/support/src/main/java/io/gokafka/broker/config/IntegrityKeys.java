@@ -4,7 +4,7 @@ import io.gokafka.api.config.ConfigKey;
 import java.time.Duration;
 import java.util.List;
 
-/** How stored data is looked after. */
+/** The settings that protect the integrity of stored data. */
 public final class IntegrityKeys {
     public static final ConfigKey<Long> DISK_RESERVE = ConfigKey.bytes(
             "disk-reserve",

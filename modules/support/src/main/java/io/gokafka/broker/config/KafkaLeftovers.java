@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the data and the variables of Apache Kafka that stay when gokafka's container image takes the place of Kafka's image. Immutable. */
+/** Detects the Apache Kafka data and variables that remain when gokafka's container image replaces Kafka's. Immutable. */
 public final class KafkaLeftovers {
     /** Clients and Kubernetes set variables with the same prefix, but none of these settings. */
     private static final Set<String> OF_BROKERS =
@@ -33,8 +33,8 @@ public final class KafkaLeftovers {
      * Returns the warnings for the log. Writes no file.
      *
      * @param data the broker's data directory, as an absolute path
-     * @param isFirstStart whether the directory has no data of gokafka
-     * @throws ConfigException when a first start would pass over Kafka's data, or would be open where Kafka was secured
+     * @param isFirstStart whether the directory has no gokafka data
+     * @throws ConfigException if a first start would ignore Kafka's data, or would be unsecured where Kafka was secured
      */
     public List<String> check(Settings settings, Path data, boolean isFirstStart) {
         List<String> problems = new ArrayList<>();
@@ -91,7 +91,7 @@ public final class KafkaLeftovers {
                 .findFirst();
     }
 
-    /** The map of protocols often names all four, so only the entry of a listener counts. */
+    /** The protocol map often lists all four protocols, so only the entries of actual listeners count. */
     private boolean isSecured(String listener) {
         String name = listener.substring(0, listener.indexOf(':') + 1).toUpperCase(Locale.ROOT);
         String protocol = items("listener.security.protocol.map")

@@ -30,9 +30,9 @@ final class KafkaListeners {
     private final boolean isDefault;
 
     /**
-     * Reads them. As in Kafka's image, the listeners follow the advertised ones if only those are set.
+     * Reads the listeners. As in Kafka's image, the listeners follow the advertised ones if only those are set.
      *
-     * @throws ConfigException if one is malformed, or has another protocol than PLAINTEXT
+     * @throws ConfigException if one is malformed, or uses a protocol other than PLAINTEXT
      */
     KafkaListeners(KafkaSettings kafka, String hostName) {
         Map<String, HostPort> advertised = parse(kafka, "advertised.listeners");
@@ -152,7 +152,7 @@ final class KafkaListeners {
         return forControllers.stream().findFirst();
     }
 
-    /** The first port from {@code wanted} on that no listener has. */
+    /** The first port from {@code wanted} upward that no listener uses. */
     int unusedPort(int wanted) {
         return IntStream.iterate(wanted, port -> port + 1)
                 .filter(port -> Stream.concat(forClients.stream(), forControllers.stream())

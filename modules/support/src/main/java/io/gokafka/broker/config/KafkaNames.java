@@ -33,7 +33,7 @@ final class KafkaNames {
     }
 
     private record Row(Pattern names, Effect effect, String advice) {}
-    /** Settings that take Kafka's value as it is. */
+    /** Settings that take Kafka's value unchanged. */
     private static final Map<String, String> SAME_VALUE = Map.ofEntries(
             entry("broker.id", "id"),
             entry("node.id", "id"),
@@ -64,7 +64,7 @@ final class KafkaNames {
             entry("group.share.partition.max.record.locks", "group-share-partition-max-record-locks"),
             entry("errors.deadletterqueue.topic.name.prefix", "dead-letter-topic-prefix"));
 
-    /** Times, by Kafka's name without the unit at its end. */
+    /** Durations, keyed by Kafka's name without its unit suffix. */
     private static final Map<String, String> TIMES = Map.ofEntries(
             entry("log.retention", "retention-time"),
             entry("log.roll", "segment-age"),
@@ -91,7 +91,7 @@ final class KafkaNames {
 
     private static final Map<String, String> UNITS = Map.of("ms", "ms", "minutes", "m", "hours", "h");
 
-    /** The first row that matches counts. Names such as {@code heap.opts} come from the variables of Kafka's images. */
+    /** The first row that matches wins. Names such as {@code heap.opts} come from the variables of Kafka's images. */
     private static final List<Row> ROWS = List.of(
             row("super\\.users", SECURITY, "use super-users=NAME;NAME"),
             row("jmx\\..*", NONE, "remove it: gokafka exposes metrics at /metrics"),
@@ -163,7 +163,7 @@ final class KafkaNames {
                 .or(() -> rowOf(name).map(Row::advice));
     }
 
-    /** The gokafka setting of the same meaning, with the value as gokafka writes it. */
+    /** The gokafka setting with the same meaning, with the value as gokafka writes it. */
     static Optional<Map.Entry<String, String>> counterpart(String name, String value) {
         String own = SAME_VALUE.get(name);
         if (own != null) {

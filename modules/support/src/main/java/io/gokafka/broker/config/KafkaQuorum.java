@@ -77,7 +77,8 @@ record KafkaQuorum(Setting source, List<HostPort> controllers, HostPort own) {
     }
 
     /**
-     * This list has no ids. Nodes may not join a sole controller, because that one would start a second cluster if it lost its disk while they were down.
+     * This list has no IDs. Nodes may not join a sole controller, because that one would start a second cluster if it lost its disk while
+     * they were down.
      */
     private static Optional<KafkaQuorum> ofBootstrapServers(
             KafkaSettings kafka, Setting source, KafkaListeners listeners, Predicate<String> isOwnName) {

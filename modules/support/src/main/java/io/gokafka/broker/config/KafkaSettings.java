@@ -79,7 +79,7 @@ final class KafkaSettings {
         byName.put(name, new Setting(name, value.strip(), source));
     }
 
-    /** Sorted by name. So of {@code log.retention.hours}, {@code minutes} and {@code ms}, the one that Kafka prefers comes last. */
+    /** Sorted by name, so that of {@code log.retention.hours}, {@code minutes} and {@code ms}, the one that Kafka prefers comes last. */
     List<Setting> all() {
         return List.copyOf(byName.values());
     }

@@ -33,7 +33,7 @@ public final class KafkaTranslation {
     private static final List<String> DEFAULT_LOG_DIRS =
             List.of("/tmp/kraft-combined-logs", "/tmp/kafka-logs", "/bitnami/kafka/data", "/var/lib/kafka/data");
 
-    /** Replication listens here, plus the node's id, so that nodes on the host's network do not collide. */
+    /** Replication listens here, plus the node's ID, so that nodes on the host's network do not collide. */
     private static final int FIRST_RAFT_PORT = 21_000;
 
     private static final List<String> REPLICATION_FACTORS = List.of(
@@ -236,7 +236,7 @@ public final class KafkaTranslation {
         return Map.copyOf(clusterDefaults);
     }
 
-    /** Lines for the log that say what became of each setting. They have no values of settings that were not translated. */
+    /** Log lines that say how each setting was handled. They omit the values of settings that were not translated. */
     public List<String> summary() {
         List<String> settings = entries.entrySet().stream()
                 .map(each ->

@@ -4,7 +4,7 @@ import io.gokafka.api.config.ConfigKey;
 import java.time.Duration;
 import java.util.List;
 
-/** What a broker refuses, and how long it waits. */
+/** A broker's size limits and timeouts. */
 public final class LimitKeys {
     public static final ConfigKey<Long> MAX_RECORD_BYTES = ConfigKey.bytes(
             "max-record-bytes",
@@ -35,7 +35,7 @@ public final class LimitKeys {
             Duration.ofMinutes(5),
             "Maximum time a broker spends handing over leadership during shutdown.");
 
-    /** What a request needs around its batch. */
+    /** The room that a request needs in addition to its batch. */
     static final long REQUEST_OVERHEAD_BYTES = 16 << 10;
 
     private LimitKeys() {}

@@ -1,9 +1,9 @@
 package io.gokafka.broker.config;
 
-/** How the lines of a log are written. */
+/** The format of log lines. */
 public enum LineFormat {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** One JSON object a line. */
+    /** One JSON object per line. */
     JSON
 }

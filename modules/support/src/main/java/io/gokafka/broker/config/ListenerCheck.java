@@ -9,8 +9,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Two listeners cannot have one address. Told here, the operator learns which two settings collide; told by the system, that some
- * port is in use. Plugins' listeners are known by their keys: an address whose name ends with {@code -addr}.
+ * Checks that no two listeners have the same address. This tells the operator which two settings collide, whereas the operating system
+ * would only say that a port is in use. Plugins' listeners are recognized by their keys, which are addresses whose names end with {@code
+ * -addr}.
  */
 final class ListenerCheck {
 

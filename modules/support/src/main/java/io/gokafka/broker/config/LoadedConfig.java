@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What the sources say, with the origin of each value. A broker starts in two steps, as its plugins declare keys of their own:
- * {@link #settings} is enough to choose the plugins, and {@link #resolve} checks everything once their keys are known. Immutable.
+ * The values from all sources, each with its origin. A broker reads them in two steps, because its plugins declare their own keys: {@link
+ * #settings} is enough to choose the plugins, and {@link #resolve} checks everything once their keys are known. Immutable.
  */
 public final class LoadedConfig {
     /** The prefix of the system properties by which the launcher lowers defaults under a memory limit. */
@@ -30,30 +30,30 @@ public final class LoadedConfig {
     /**
      * A value and where it came from.
      *
-     * @param origin for people, as {@code line 3 of gokafka.properties}
+     * @param origin a human-readable description, such as {@code line 3 of gokafka.properties}
      */
     record Entry(String value, String origin) {}
 
-    /** Takes the entries of the file and of the command line by key, and the environment by the variables' names. */
+    /** Takes the file's and the command line's entries by key, and the environment by variable name. */
     LoadedConfig(Map<String, Entry> file, Map<String, String> environment, Map<String, Entry> command) {
         this.file = new LinkedHashMap<>(file); // messages follow the order of the lines
         this.environment = Map.copyOf(environment);
         this.command = Map.copyOf(command);
     }
 
-    /** The same with further entries, which every source overrides. */
+    /** A copy with additional defaults, which every source overrides. */
     LoadedConfig withDefaults(Map<String, Entry> defaults) {
         Map<String, Entry> lowest = new LinkedHashMap<>(defaults);
         lowest.putAll(file);
         return new LoadedConfig(lowest, environment, command);
     }
 
-    /** What is set, unchecked, as far as {@link BrokerKeys} go: plugin keys from the environment are not in it yet. */
+    /** The unvalidated settings. From the environment, they include only {@link BrokerKeys}, since plugin keys are not known yet. */
     public Settings settings() {
         return settings(merged(BrokerKeys.all()));
     }
 
-    /** The same as far as these keys go as well: those of a plugin that is used without a broker. */
+    /** Like {@link #settings()}, but including these keys too, for a plugin that is used without a broker. */
     public Settings settings(Collection<ConfigKey<?>> pluginKeys) {
         List<ConfigKey<?>> known = new ArrayList<>(BrokerKeys.all());
         known.addAll(pluginKeys);
@@ -61,10 +61,10 @@ public final class LoadedConfig {
     }
 
     /**
-     * Checks that each key is known and each value is allowed, whatever source it is from.
+     * Checks that each key is known and each value is valid, whatever its source.
      *
      * @param known all keys: {@link BrokerKeys#all}, those of the broker's other parts, and those of the chosen plugins
-     * @throws ConfigException that tells of every unknown key and every bad value, with its origin
+     * @throws ConfigException that lists every unknown key and invalid value, with its origin
      */
     public Settings resolve(Collection<ConfigKey<?>> known) {
         Map<String, Entry> entries = merged(known);
@@ -96,7 +96,7 @@ public final class LoadedConfig {
         return settings;
     }
 
-    /** Throws {@link ConfigException} with the origin of each value of these keys that is not allowed. */
+    /** Throws {@link ConfigException} with the origin of each invalid value of these keys. */
     void checkValues(Collection<ConfigKey<?>> keys) {
         List<String> problems = badValues(merged(keys), keys);
         if (!problems.isEmpty()) {
@@ -111,7 +111,7 @@ public final class LoadedConfig {
                 .toList();
     }
 
-    /** Such a value is valid, and stays as it is: a data-dir with quotes may hold the data of an earlier run. */
+    /** Such a value is valid and is left unchanged, because a data-dir with quotes may hold data from an earlier run. */
     private static void warn(String key, Entry entry, Optional<String> slip) {
         slip.ifPresent(advice -> System.getLogger(LoadedConfig.class.getName())
                 .log(
@@ -133,7 +133,7 @@ public final class LoadedConfig {
         return EnvironmentNames.of(ConfigKey.text(name, "", ""));
     }
 
-    /** Where a key's value came from, for people; empty when it has its default. */
+    /** A human-readable origin of a key's value; empty if it has its default. */
     public Optional<String> origin(ConfigKey<?> key) {
         return Optional.ofNullable(merged(List.of(key)).get(key.name())).map(Entry::origin);
     }

@@ -5,7 +5,7 @@ import io.gokafka.api.consensus.Durability;
 import java.time.Duration;
 import java.util.List;
 
-/** How logs are written. */
+/** The settings for how logs are written. */
 public final class LogKeys {
     public static final ConfigKey<Durability> DURABILITY = ConfigKey.choice(
             "durability",

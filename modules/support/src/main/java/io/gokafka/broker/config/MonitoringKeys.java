@@ -7,25 +7,25 @@ import java.util.List;
 public final class MonitoringKeys {
     /** Who may change something in the console. */
     public enum ConsoleMode {
-        /** Users who have logged in, as far as their rights go. */
+        /** Authenticated users, within their permissions. */
         AUTO,
         /** Nobody. */
         READ,
-        /** Also visitors without a login. */
+        /** Anonymous visitors too. */
         WRITE,
         /** There is no console. */
         OFF,
-        /** As {@link #AUTO}, and also visitors with the token from the console's link, when {@code http-addr} is on loopback. */
+        /** Like {@link #AUTO}, and also visitors with the token from the console's link, when {@code http-addr} is on loopback. */
         LOOPBACK
     }
 
-    /** Where the console shows records to visitors without a login. */
+    /** Which anonymous visitors the console shows records to. */
     public enum RecordsShown {
-        /** To visitors with the token from the console's link, when {@code http-addr} is on loopback. */
+        /** Visitors with the token from the console's link, if {@code http-addr} is on loopback. */
         LOOPBACK,
-        /** To every client that reaches the port. */
+        /** Every client that can reach the port. */
         EVERYWHERE,
-        /** To nobody, also not after a login. */
+        /** No one, not even after a login. */
         NOWHERE
     }
 

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes a user's name from a certificate's subject. The first rule that fits decides; when none does, the name is empty. Immutable. */
+/** Derives a user name from a certificate's subject. The first matching rule applies, and if none matches, the name is empty. Immutable. */
 record NameRules(List<Rule> rules) implements UnaryOperator<String> {
     private static final Pattern RULE =
             Pattern.compile("\\G\\s*(?:DEFAULT|RULE:((?:\\\\.|[^\\\\/])*+)/((?:\\\\.|[^\\\\/])*+)/([LU]?))\\s*(?:,|$)");
@@ -44,7 +44,7 @@ record NameRules(List<Rule> rules) implements UnaryOperator<String> {
         return Pattern.compile(pattern);
     }
 
-    /** A replacement that names a group which is not there would fail only when a client comes. */
+    /** A replacement that refers to a nonexistent group would otherwise fail only when a client connects. */
     private static Rule checked(Rule rule) {
         try {
             var _ = Pattern.compile(rule.pattern() + "|").matcher("").replaceFirst(rule.replacement());

@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 public final class RetentionKeys {
     private static final String NONE = "none";
     private static final Duration WEEK = Duration.ofDays(7);
-    /** Of a partition: a few bytes would delete all but the last segment, which 0 says clearly. */
+    /** A typical limit for a partition. A value of a few bytes would delete all but the last segment, which 0 expresses more clearly. */
     private static final long USUAL_BYTES = 1L << 30;
 
     /** Milliseconds; -1 for no limit. */

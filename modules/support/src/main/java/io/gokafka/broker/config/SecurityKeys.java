@@ -14,9 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** TLS, logins, rights and the audit log. No setting holds a secret: clients may read settings, and flags stand in the process list. */
+/**
+ * TLS, authentication, permissions and the audit log. No setting holds a secret, because clients can read settings and flags appear in the
+ * process list.
+ */
 public final class SecurityKeys {
-    /** The SASL mechanisms that there are. */
+    /** All supported SASL mechanisms. */
     private static final List<String> ALL_MECHANISMS =
             List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", "OAUTHBEARER");
 
@@ -211,7 +214,9 @@ public final class SecurityKeys {
         return named;
     }
 
-    /** Semicolons, and {@code User:} if one likes, as in Kafka: the subjects of certificates have commas. */
+    /**
+     * As in Kafka, names are separated by semicolons, because certificate subjects contain commas. The {@code User:} prefix is optional.
+     */
     private static Set<String> users(String text) {
         return Arrays.stream(text.split(";"))
                 .map(name -> name.strip().replaceFirst("^" + Acl.USER, ""))

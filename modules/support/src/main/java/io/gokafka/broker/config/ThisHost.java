@@ -25,7 +25,7 @@ public final class ThisHost {
         return Files.exists(Path.of("/.dockerenv")) || Files.exists(Path.of("/run/.containerenv"));
     }
 
-    /** Linux is asked directly, because Java returns only a name that resolves. */
+    /** Linux is asked directly, because Java returns the name only if it resolves. */
     static String name() {
         try {
             return Files.isReadable(KERNEL_HOST_NAME)
@@ -45,7 +45,7 @@ public final class ThisHost {
         }
     }
 
-    /** Without tmpfs, which keeps nothing. Empty on other systems than Linux. */
+    /** Excludes tmpfs, which is not persistent. Empty on systems other than Linux. */
     static Set<String> mountPoints() {
         try {
             return Files.isReadable(MOUNTS)

@@ -3,9 +3,9 @@ package io.gokafka.broker.config;
 import io.gokafka.api.config.ConfigKey;
 import java.util.List;
 
-/** What a topic is like when nobody says otherwise. */
+/** The defaults for topics. */
 public final class TopicKeys {
-    /** Each partition is a Raft group with a log of its own; more than this in one topic is a slip of the keyboard. */
+    /** Each partition is a Raft group with its own log, so more than this in one topic must be a typo. */
     public static final int MAX_PARTITIONS = 10_000;
 
     /** Raft groups beyond this size only get slower. */

@@ -6,9 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages about names that no one declares: where one is, what it may have been meant to be, and what there is. */
+/**
+ * Builds the messages for undeclared names, which say where the name was found, what it may have meant, and where the valid names are
+ * listed.
+ */
 final class UnknownKeys {
-    /** Stands below the last of the messages. */
+    /** Follows the last of the messages. */
     static final String WHERE =
             "for all settings, see conf/gokafka.properties in the installation, or docs/reference/configuration.md";
 
@@ -16,7 +19,7 @@ final class UnknownKeys {
 
     private UnknownKeys() {}
 
-    /** A sentence about one name; {@link #WHERE} belongs below the last of them. */
+    /** A sentence about one name; {@link #WHERE} should follow the last one. */
     static String message(String what, String name, String origin, Collection<String> known) {
         List<String> near = near(name, known);
         String hint = near.isEmpty() ? "" : "; did you mean '" + String.join("' or '", near) + "'?";
@@ -24,7 +27,7 @@ final class UnknownKeys {
     }
 
     /**
-     * A sentence about a name, if the name is that of a setting of Kafka's broker.
+     * A sentence about a name, if it is a Kafka broker setting.
      *
      * @param written the name as the user wrote it
      */
@@ -43,7 +46,7 @@ final class UnknownKeys {
                         .toList());
     }
 
-    /** The most similar name, if it is so similar that a slip explains the difference. */
+    /** The most similar name, if it is close enough to be a typo. */
     static Optional<String> nearest(String name, Collection<String> known) {
         return known.stream()
                 .min(Comparator.<String>comparingInt(candidate -> distance(name, candidate))

@@ -1,4 +1,4 @@
-/** The broker's configuration: where its settings come from, which ones there are, and what they come to. */
+/** The broker's configuration: its sources, its keys and their resolved values. */
 @NullMarked
 package io.gokafka.broker.config;
 

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A small file in the data directory with one item a line. The items hold only for the cluster that the file names. */
+/** A small file in the data directory with one item per line. The items are valid only for the cluster that the file names. */
 record ClusterFile(Path file, String clusterId) {
     private static final String COMMENT = "# Written by gokafka. Do not edit.";
 
-    /** Empty when the file is missing, or is of another cluster. Throws {@link ConfigException} when the file is damaged. */
+    /** Empty if the file is missing or belongs to another cluster. Throws {@link ConfigException} if it is corrupt. */
     <T> List<T> read(Function<String, T> parser) {
         try {
             List<String> lines = Files.notExists(file) ? List.of() : Files.readAllLines(file);
@@ -29,7 +29,7 @@ record ClusterFile(Path file, String clusterId) {
         }
     }
 
-    /** Replaces the file atomically; durable when it returns. */
+    /** Replaces the file atomically. Durable on return. */
     void write(Stream<String> items) {
         IdentityFile.replace(
                 file, Stream.concat(Stream.of(COMMENT, clusterId), items).collect(Collectors.joining("\n", "", "\n")));

@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parts of the cluster id that brokers use among themselves. Each recovery gives the cluster a new id, {@code ID~COUNT-TOKEN}, so brokers
- * of every version take the lost brokers for another cluster. Clients see only {@code ID}, which never changes.
+ * The parts of the cluster ID that brokers use among themselves. Each recovery gives the cluster a new ID, {@code ID~COUNT-TOKEN}, so
+ * brokers of every version treat the lost brokers as a different cluster. Clients see only {@code ID}, which never changes.
  *
- * @param publicId the id that the cluster was founded with
- * @param recoveries how often the cluster was recovered, from 0
+ * @param publicId the ID that the cluster was founded with
+ * @param recoveries the number of times that the cluster has been recovered
  */
 public record ClusterGeneration(String publicId, int recoveries) {
     private static final Pattern RECOVERED = Pattern.compile("(.+)~([0-9]{1,6})-[0-9a-f]+");
     private static final Pattern FORKED = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-3[0-9a-f-]{21}");
 
-    /** The parts of a whole cluster id. */
+    /** Parses a full cluster ID. */
     public static ClusterGeneration of(String clusterId) {
         Matcher matcher = RECOVERED.matcher(clusterId);
         return matcher.matches()
@@ -25,9 +25,9 @@ public record ClusterGeneration(String publicId, int recoveries) {
     }
 
     /**
-     * The whole cluster id after the next recovery.
+     * The full cluster ID after the next recovery.
      *
-     * @param token hexadecimal digits that tell two recoveries of the same cluster apart
+     * @param token hexadecimal digits that distinguish two recoveries of the same cluster
      */
     public String nextId(String token) {
         return publicId + "~" + (recoveries + 1) + "-" + token;
@@ -38,7 +38,7 @@ public record ClusterGeneration(String publicId, int recoveries) {
         return recoveries > 0;
     }
 
-    /** Whether one of two whole cluster ids has replaced the other by a recovery. */
+    /** Whether one of two full cluster IDs has replaced the other through a recovery. */
     public static boolean isRecoveryBetween(String clusterId, String otherId) {
         return of(clusterId).replaces(of(otherId)) || of(otherId).replaces(of(clusterId));
     }
@@ -48,23 +48,25 @@ public record ClusterGeneration(String publicId, int recoveries) {
         return publicId.equals(other.publicId) && recoveries > other.recoveries;
     }
 
-    /** Whether a recovery or a fork has made this cluster from another one. */
+    /** Whether this cluster was derived from another by a recovery or a fork. */
     public boolean isDerived() {
         return isRecovered() || isFork();
     }
 
-    /** Whether {@code gokafka storage fork} has made this cluster. Only a fork has a UUID of version 3. */
+    /** Whether {@code gokafka storage fork} created this cluster. Only a fork has a version 3 UUID. */
     public boolean isFork() {
         return FORKED.matcher(publicId).matches();
     }
 
-    /** The whole cluster id that all copies get from a fork with this name. The count of recoveries stays, as stored numbers depend on it. */
+    /**
+     * The full cluster ID that all copies get in a fork with this name. The recovery count is kept, because stored numbers depend on it.
+     */
     public static String forkOf(String clusterId, String name) {
         return hash(clusterId + " " + name)
                 + clusterId.substring(of(clusterId).publicId.length());
     }
 
-    /** The id that the copy of a data directory has in a fork. */
+    /** The ID that the copy of a data directory has in a fork. */
     public static UUID directoryInFork(String forkId, UUID original) {
         return hash(of(forkId).publicId + " " + original);
     }

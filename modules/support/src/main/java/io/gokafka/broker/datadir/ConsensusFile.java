@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file {@code consensus}: the name of the consensus plugin that wrote a data directory. Earlier versions wrote none for the built-in engine. */
+/**
+ * The file {@code consensus}: the name of the consensus plugin that wrote a data directory. Older directories of the built-in engine have
+ * none.
+ */
 public final class ConsensusFile {
     private static final String NAME = "consensus";
 

@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file {@code default-storage}: the storage plugin that the cluster gives to new data directories. The founders decide, and each later member
- * learns the name when it joins. The file names no cluster id, so that a fork and a recovery keep the default.
+ * The file {@code default-storage}: the storage plugin that the cluster gives to new data directories. The founders decide, and each later
+ * member learns the name when it joins. The file names no cluster ID, so that a fork and a recovery keep the default.
  */
 public final class DefaultStorageFile {
-    /** The default storage of a directory without the file, and so of every cluster of an earlier version. */
+    /** The default storage of a directory without the file, whose cluster predates it. */
     public static final String FALLBACK = "file";
 
     private static final String NAME = "default-storage";
@@ -30,7 +30,7 @@ public final class DefaultStorageFile {
         }
     }
 
-    /** To be called before the identity is stored. Durable when it returns. */
+    /** Call this before storing the identity. Durable on return. */
     public static void write(DataDirectory directory, String storage) {
         if (!read(directory).equals(storage)) {
             IdentityFile.replace(directory.path().resolve(NAME), storage + "\n");

@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Tells a disk that fails, or is full, from a folder that should not have been named, as one that this user may not write to: the first may
- * be over at the next start, the second needs another configuration. There is no exception of its own for it, only the system's message.
+ * Distinguishes a failing or full disk from a misconfigured directory, such as one that this user cannot write to. The former may clear up
+ * by the next start, while the latter needs a configuration change. Java has no specific exception for this, so the system's message
+ * decides.
  */
 final class DiskFault {
     private static final List<String> MESSAGES = List.of("Input/output error", "Read-only file system");
@@ -16,7 +17,7 @@ final class DiskFault {
     private DiskFault() {}
 
     /**
-     * What to throw for a failure: {@link StorageException} for the disk's, else {@link ConfigException}.
+     * The exception to throw: {@link StorageException} for a disk fault, and otherwise {@link ConfigException}.
      *
      * @param message for the operator
      */

@@ -9,12 +9,12 @@ public final class FencedFile {
 
     private FencedFile() {}
 
-    /** The directories, oldest first; empty when the file is missing, or is of another cluster. */
+    /** The directories, oldest first; empty if the file is missing or belongs to another cluster. */
     public static List<UUID> read(DataDirectory directory, String clusterId) {
         return new ClusterFile(directory.path().resolve(NAME), clusterId).read(UUID::fromString);
     }
 
-    /** Durable when it returns. */
+    /** Durable on return. */
     public static void write(DataDirectory directory, String clusterId, List<UUID> fenced) {
         new ClusterFile(directory.path().resolve(NAME), clusterId)
                 .write(fenced.stream().map(UUID::toString));

@@ -17,14 +17,14 @@ public final class FoundersFile {
 
     private FoundersFile() {}
 
-    /** The founders; empty when the cluster has begun, or has a single founder. */
+    /** The founders; empty if the cluster has been bootstrapped, or has a single founder. */
     public static List<Founder> read(DataDirectory directory, Identity identity) {
         return identity.begun()
                 ? List.of()
                 : new ClusterFile(directory.path().resolve(NAME), identity.clusterId()).read(FoundersFile::parse);
     }
 
-    /** To be called before the identity is stored. Durable when it returns. */
+    /** Call this before storing the identity. Durable on return. */
     public static void write(DataDirectory directory, String clusterId, List<Founder> founders) {
         new ClusterFile(directory.path().resolve(NAME), clusterId)
                 .write(founders.stream().map(FoundersFile::format));

@@ -13,12 +13,11 @@ import java.util.UUID;
  * @param broker its own name
  * @param directory identifies its data directory
  * @param storage the storage plugin that wrote the data
- * @param storageFolder the folder in the data directory that the storage has to itself
- * @param metadataVoters the replicas with which the metadata's group was created; of a member, the voters that it had as last known: whom a
- *     broker with empty logs asks
- * @param peers the replication addresses of the members, as last known
- * @param begun whether the cluster has begun, as it has when this broker joined it or was a member: with empty logs, it must not begin
- *     the cluster anew
+ * @param storageFolder the subdirectory that belongs to the storage plugin
+ * @param metadataVoters the metadata log's initial voters or, for a member, its last known voters, which a broker with empty logs contacts
+ * @param peers the members' last known replication addresses
+ * @param begun whether the cluster has been bootstrapped, as it has if this broker joined it or was a member, in which case the broker must
+ *     not bootstrap it again even with empty logs
  */
 public record Identity(
         String clusterId,
@@ -29,7 +28,7 @@ public record Identity(
         List<BrokerId> metadataVoters,
         Map<BrokerId, HostPort> peers,
         boolean begun) {
-    /** The folder of a storage that the data has not been converted to. */
+    /** The storage subdirectory of data that has never been converted. */
     public static final String FIRST_FOLDER = "storage";
 
     public Identity {
@@ -37,7 +36,7 @@ public record Identity(
         peers = Map.copyOf(peers);
     }
 
-    /** Of a broker that is about to begin a cluster. */
+    /** The identity of a broker that is about to bootstrap a cluster. */
     public Identity(
             String clusterId,
             BrokerId broker,
@@ -48,7 +47,7 @@ public record Identity(
         this(clusterId, broker, directory, storage, metadataVoters, peers, false);
     }
 
-    /** Of a broker whose data has not been converted. */
+    /** The identity of a broker whose data has never been converted. */
     public Identity(
             String clusterId,
             BrokerId broker,
@@ -60,17 +59,17 @@ public record Identity(
         this(clusterId, broker, directory, storage, FIRST_FOLDER, metadataVoters, peers, begun);
     }
 
-    /** The same of a broker that is a member, beside these peers, while the metadata has these voters. */
+    /** A copy for a member, with these peers and metadata voters. */
     public Identity asMember(Map<BrokerId, HostPort> newPeers, List<BrokerId> voters) {
         return new Identity(clusterId, broker, directory, storage, storageFolder, voters, newPeers, true);
     }
 
-    /** The same under another cluster id, after a recovery. */
+    /** A copy with a different cluster ID, after a recovery. */
     public Identity inCluster(String newId) {
         return new Identity(newId, broker, directory, storage, storageFolder, metadataVoters, peers, begun);
     }
 
-    /** The same with the data of another storage, in another folder. */
+    /** A copy for data that was converted to another storage plugin, in another subdirectory. */
     public Identity convertedTo(String newStorage, String newFolder) {
         return new Identity(clusterId, broker, directory, newStorage, newFolder, metadataVoters, peers, begun);
     }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Reads and writes {@code broker.properties}; replaced atomically, so that it is always whole. */
+/** Reads and writes {@code broker.properties}, which is replaced atomically so that it is always complete. */
 public final class IdentityFile {
     /** Every release accepts this version, and rejects any other before it changes anything. */
     private static final String OPEN_VERSION = "1";
@@ -35,7 +35,7 @@ public final class IdentityFile {
     private IdentityFile() {}
 
     public static Optional<Identity> read(Path file) throws IOException {
-        if (Files.notExists(file)) { // a file that cannot be looked at is not a missing one
+        if (Files.notExists(file)) { // an inaccessible file is not a missing one
             return Optional.empty();
         }
         try {
@@ -78,7 +78,7 @@ public final class IdentityFile {
                 flag(properties.getProperty("begun", "false")));
     }
 
-    /** A damaged "true" must not read as false. */
+    /** A corrupted "true" must not read as false. */
     private static boolean flag(String text) {
         if (!text.equals("true") && !text.equals("false")) {
             throw new IllegalArgumentException("'" + text + "' must be true or false");
@@ -140,7 +140,7 @@ public final class IdentityFile {
         replace(file, text);
     }
 
-    /** Replaces a small file atomically; durable when it returns. */
+    /** Replaces a small file atomically. Durable on return. */
     public static void replace(Path file, String text) {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
@@ -153,7 +153,7 @@ public final class IdentityFile {
     }
 
     private static void writeSynced(Path file, String text) throws IOException {
-        Files.deleteIfExists(file); // of a write that was cut short
+        Files.deleteIfExists(file); // left by an interrupted write
         try (FileChannel channel = OwnerOnly.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
             while (bytes.hasRemaining()) {
@@ -163,7 +163,7 @@ public final class IdentityFile {
         }
     }
 
-    /** A rename is durable when its directory is (POSIX); systems that cannot open a directory need no such thing. */
+    /** On POSIX, a rename is durable once its directory is synced. Systems that cannot open a directory do not need this. */
     public static void syncDirectory(Path directory) throws IOException {
         PortableFiles.syncDirectory(directory);
     }

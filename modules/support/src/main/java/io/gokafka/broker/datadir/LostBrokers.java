@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The brokers that a recovery left out, as {@link RecoveryFile#LOST_BROKERS} has them.
+ * The brokers that a recovery left out, as {@link RecoveryFile#LOST_BROKERS} records them.
  *
  * @param since when the cluster was recovered
  * @param endpoints the last known addresses of the lost brokers
@@ -29,9 +29,9 @@ public record LostBrokers(Instant since, List<Endpoint> endpoints) {
     }
 
     /**
-     * Reads the file of a data directory; empty when there is none.
+     * Reads the file of a data directory; empty if there is none.
      *
-     * @throws ConfigException when the file is damaged
+     * @throws ConfigException if the file is corrupt
      */
     public static Optional<LostBrokers> read(Path directory) {
         try {

@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Files and directories that nobody but their owner can read, from the moment they are there, whatever the umask is; on systems without
- * POSIX permissions they are as the system makes them.
+ * Creates files and directories that only their owner can read, from the moment of creation and regardless of the umask. On systems without
+ * POSIX permissions, they get the system's defaults.
  */
 public final class OwnerOnly {
     private static final boolean POSIX =
@@ -28,14 +28,14 @@ public final class OwnerOnly {
         return FileChannel.open(file, Set.of(options), attributes(FILE));
     }
 
-    /** Makes a directory, and those above it, unless they are there. */
+    /** Creates a directory and any missing parents. */
     public static void createDirectories(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) { // it may be a link to one
+        if (!Files.isDirectory(directory)) { // it may be a link to a directory
             Files.createDirectories(directory, attributes(DIRECTORY));
         }
     }
 
-    /** Takes from a file or directory what others may do with it; says whether that was anything. */
+    /** Removes other users' permissions from a file or directory, and returns whether there were any. */
     static boolean tighten(Path path) throws IOException {
         Set<PosixFilePermission> wanted = Files.isDirectory(path) ? DIRECTORY : FILE;
         if (!POSIX || wanted.containsAll(Files.getPosixFilePermissions(path))) {

@@ -23,9 +23,9 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The files {@code progress.1} and {@code progress.2}: how far this disk has come, and how far this broker has seen the other members' disks come.
- * Both files have the same text, behind a line with its CRC-32C. The files are overwritten in place, one after the other. So a write needs no free
- * space, and a crash leaves one file whole. Earlier versions ignore the files.
+ * The files {@code progress.1} and {@code progress.2}, which record this disk's progress and the progress that this broker has seen on the
+ * other members' disks. Both have the same text, after a line with its CRC-32C. They are overwritten in place one after the other, so a
+ * write needs no free space and a crash leaves one of them intact.
  */
 public record ProgressFile(Path directory, String clusterId) {
     /** The names of the two files. */
@@ -37,9 +37,9 @@ public record ProgressFile(Path directory, String clusterId) {
      * What the files hold.
      *
      * @param createdAt see {@link io.gokafka.api.request.BrokerReport#createdAt}
-     * @param history where the latest starts on this directory have ended, oldest first
+     * @param history the final marks of the latest runs on this directory, oldest first
      * @param seen the latest mark of each other member
-     * @param addresses where the members take requests, this broker included
+     * @param addresses the members' request addresses, including this broker's
      * @param lastCopies the members that have seen a later state of this disk, while this broker served clients
      */
     public record Content(
@@ -56,7 +56,7 @@ public record ProgressFile(Path directory, String clusterId) {
         }
     }
 
-    /** Empty when both files are missing, damaged, or of another cluster. */
+    /** Empty if both files are missing, corrupt or from another cluster. */
     public Optional<Content> read() {
         return NAMES.stream()
                 .flatMap(name -> read(directory.resolve(name)).stream())
@@ -94,7 +94,7 @@ public record ProgressFile(Path directory, String clusterId) {
                 case "seen" -> seen.put(new BrokerId(words[1]), mark(words, 2));
                 case "member" -> addresses.put(new BrokerId(words[1]), HostPort.parse(words[2]));
                 case "last-copy" -> lastCopies.add(new BrokerId(words[1]));
-                default -> {} // a line of a later version
+                default -> {} // a line from a later version
             }
         }
         return Optional.of(new Content(Long.parseLong(lines.get(1)), history, seen, addresses, lastCopies));
@@ -109,9 +109,9 @@ public record ProgressFile(Path directory, String clusterId) {
     }
 
     /**
-     * Writes both files; durable when it returns.
+     * Writes both files. Durable on return.
      *
-     * @param onSync is run after each file's sync
+     * @param onSync runs after each file is synced
      */
     public void write(Content content, Runnable onSync) throws IOException {
         String body = format(content);

@@ -7,21 +7,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The text files that a recovery, a fork or a refusal leaves in a data directory. Each change is atomic, and durable when it returns. The caller holds the
- * directory's lock.
+ * The text files that a recovery, a fork or a refusal leaves in a data directory. Each change is atomic, and durable on return. The caller
+ * holds the directory's lock.
  */
 public enum RecoveryFile {
-    /** A recovery has begun and is not complete. Holds the survivors; the broker does not start. */
+    /** A recovery has started but not finished. Lists the survivors, and prevents startup. */
     UNFINISHED("recovery.unfinished"),
     /** The addresses of the brokers that the last recovery left out. */
     LOST_BROKERS("recovery.lost-brokers"),
-    /** The cluster was recovered without this broker. Holds the message; the broker does not start. */
+    /** The cluster was recovered without this broker. Holds the error message, and prevents startup. */
     FENCED("recovery.fenced"),
 
-    /** The directory has founded a cluster in the place of another cluster's member. Holds the message; the broker does not start. */
+    /** The directory founded a new cluster where another cluster's member used to be. Holds the error message, and prevents startup. */
     SECOND_CLUSTER("second-cluster"),
 
-    /** The directory is a copy in a cluster of its own. Holds that cluster's id and the fork's name. */
+    /** The directory is a copy in a cluster of its own. Holds that cluster's ID and the fork's name. */
     FORK("fork");
 
     private final String fileName;
@@ -30,12 +30,12 @@ public enum RecoveryFile {
         this.fileName = fileName;
     }
 
-    /** Where the file is. */
+    /** The file's path. */
     public Path in(Path directory) {
         return directory.resolve(fileName).toAbsolutePath().normalize();
     }
 
-    /** The text; empty when there is no such file. */
+    /** The file's text; empty if it does not exist. */
     public Optional<String> read(Path directory) {
         Path file = in(directory);
         try {

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a broker's {@link Uptime} up to date, in its clock and in the file {@code uptime}. Each line of the file has two times: the first and last
- * time of service, then the clock's last step back, then the outages.
+ * Keeps a broker's {@link Uptime} up to date, in its clock and in the file {@code uptime}. Each line of the file has two times: the first
+ * and last time of service, then the clock's last step back, then the outages.
  *
- * <p>Threading: for one thread.
+ * <p>Not thread-safe.
  */
 public final class UptimeFile {
     private static final System.Logger LOG = System.getLogger(UptimeFile.class.getName());
@@ -30,7 +30,7 @@ public final class UptimeFile {
     private boolean isInterrupted = true;
     private long storedAt;
 
-    /** Reads the file of a data directory. A damaged file counts as missing. */
+    /** Reads the file of a data directory. A corrupt file counts as missing. */
     public UptimeFile(Path directory, ClusterClock clock) {
         this.file = directory.resolve("uptime");
         this.clock = clock;
@@ -38,7 +38,7 @@ public final class UptimeFile {
         this.storedAt = uptime.map(Uptime::last).orElse(0L);
     }
 
-    /** Notes whether the broker serves clients now. May wait for the disk; a failed write is logged. */
+    /** Records whether the broker is serving clients. May block on the disk, and logs a failed write. */
     public void note(boolean isServing) {
         long now = clock.reachedMillis();
         // The earlier of two clocks may have stood still during an outage. Its correction must not count as service.

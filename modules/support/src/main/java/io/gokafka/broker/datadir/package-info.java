@@ -1,4 +1,4 @@
-/** A broker's data directory: its lock, and the file that says to which broker and cluster the data belongs. */
+/** A broker's data directory, with its lock and the file that says which broker and cluster the data belongs to. */
 @NullMarked
 package io.gokafka.broker.datadir;
 

@@ -8,32 +8,33 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * Divides a limit among {@link Teams}. A team may grow while the team holds at most 15 times what stays free. So the largest team is refused first,
- * and a lone team gets 15/16 of the limit. Switches divide their buffers by this rule, as "dynamic thresholds".
+ * Divides a limit among {@link Teams}. A team may grow as long as it holds at most 15 times what would remain free, so the largest team is
+ * rejected first and a lone team gets 15/16 of the limit. Network switches divide their buffers by the same rule, known as "dynamic
+ * thresholds".
  *
- * <p>A decision depends only on the ACLs and on what is held now. So the shares outlast a restart and a new leader. A cluster without ACLs has one
- * team, which gets the whole limit.
+ * <p>A decision depends only on the ACLs and on current usage, so the shares survive restarts and leader changes. A cluster without ACLs
+ * has a single team, which gets the whole limit.
  *
- * <p>Threading: safe for use by several threads; nothing waits. A check reserves nothing.
+ * <p>Thread-safe, and never blocks. A check reserves nothing.
  */
 public final class FairShare {
-    /** Gives the whole limit to whoever comes first, for state outside of a broker. */
+    /** Hands out the whole limit first come, first served, for state outside a broker. */
     public static final FairShare NONE = new FairShare(() -> Teams.NONE, _ -> false, false);
 
     private static final int HELD_PER_FREE = 15;
 
-    /** The part of an elastic limit that the largest team cannot take from the other teams. */
+    /** The fraction of an elastic limit that the largest team cannot take from the other teams. */
     private static final int GUARANTEED_PART = 4;
 
-    /** Clients can invent any number of teams without an ACL. Those teams leave this part of a limit to the other teams. */
+    /** Clients can invent any number of teams without an ACL, so those teams must leave this fraction of a limit to the others. */
     private static final int ACL_ONLY_PART = 32;
 
-    /** The part of a limit that a team may hold while the heap is short. */
+    /** The fraction of a limit that a team may hold while the heap is short. */
     private static final int SHORT_HEAP_PART = 8;
 
     private final Supplier<Teams> teams;
 
-    /** Tests the units that a request adds. */
+    /** Tests whether the heap is short, given the units that a request adds. */
     private final LongPredicate isHeapShort;
 
     private final boolean isElastic;
@@ -45,11 +46,11 @@ public final class FairShare {
     }
 
     /**
-     * The rule alone, for a caller that knows its holders. The last unit goes only to a holder that has none.
+     * The bare rule, for a caller that tracks its own holders. The last unit goes only to a holder that has none.
      *
-     * @param used what all holders have, in the unit of the limit
-     * @param held what the asking holder has
-     * @param added what that holder asks for, at least 1
+     * @param used the total held, in the limit's unit
+     * @param held what the requesting holder has
+     * @param added what it requests, at least 1
      */
     public static boolean admits(long limit, long used, long held, long added) {
         long free = limit - used - added;
@@ -57,29 +58,29 @@ public final class FairShare {
     }
 
     /**
-     * The rule for a limit that the use can pass, as by a replay or by established clients. The other teams together then get a quarter of the limit,
-     * whatever the largest team holds.
+     * The rule for a limit that usage can exceed, for example through replay or established clients. The other teams then still get a
+     * quarter of the limit between them, whatever the largest team holds.
      */
     public FairShare elastic() {
         return new FairShare(teams, isHeapShort, true);
     }
 
-    /** The rule for a limit of something that is not {@linkplain FairShares#countHeap counted towards the heap}. */
+    /** The rule for a limit on something that is not {@linkplain FairShares#countHeap counted towards the heap}. */
     public FairShare ignoringHeap() {
         return new FairShare(teams, _ -> false, isElastic);
     }
 
-    /** The teams by the present ACLs. */
+    /** The teams under the current ACLs. */
     public Teams teams() {
         return teams.get();
     }
 
     /**
-     * Decides whether a name may take more. Asks for the use by team only near the limit, or while the heap is short.
+     * Decides whether a name may take more. Computes the usage by team only near the limit, or while the heap is short.
      *
-     * @param name a topic, a group, a transactional id or a subject
-     * @param added in the unit of the limit. A change that adds nothing is always admitted
-     * @return empty when there is room
+     * @param name a topic, a group, a transactional ID or a subject
+     * @param added in the limit's unit. A change that adds nothing is always admitted
+     * @return empty if there is room
      */
     public Optional<Shortage> check(String name, long added, long limit, Use use) {
         long used = use.total();

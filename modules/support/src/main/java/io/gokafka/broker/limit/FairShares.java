@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Makes the {@link FairShare}s of one broker. Each limit fits the heap, but all limits together do not. So this class also adds up all kinds of state,
- * and calls the heap <i>short</i> when that state takes half of the heap.
+ * Creates one broker's {@link FairShare}s. Each limit fits in the heap, but all of them together do not, so this class also totals all
+ * kinds of state, and considers the heap <i>short</i> once they take up half of it.
  *
- * <p>Threading: safe for use by several threads; nothing waits.
+ * <p>Thread-safe, and never blocks.
  */
 public final class FairShares {
     private static final StateLimit.Kind ALL = new StateLimit.Kind(
@@ -26,7 +26,7 @@ public final class FairShares {
     private final List<LongSupplier> states = new CopyOnWriteArrayList<>();
     private final Map<ResourceType, Teams> teams = new ConcurrentHashMap<>();
 
-    /** {@code acls} must be cheap, and must give the same object until the ACLs change. */
+    /** {@code acls} must be cheap, and must return the same object until the ACLs change. */
     public FairShares(Supplier<List<Acl>> acls, long heapBytes) {
         this.acls = acls;
         this.maxBytes = heapBytes / 2;
@@ -37,23 +37,26 @@ public final class FairShares {
         return of(type, 0);
     }
 
-    /** The same for a limit of which one request can take much. The heap then counts as short already for the request that would make the heap short. */
+    /**
+     * Like {@link #of(ResourceType)}, for a limit of which one request can take a lot. The heap then counts as short even for the request
+     * that would make it so.
+     */
     public FairShare of(ResourceType type, long bytesPerUnit) {
         return new FairShare(
                 () -> teams(type), added -> usedRatio() + (double) added * bytesPerUnit / maxBytes >= 1, false);
     }
 
-    /** Counts a kind of state towards the heap. Any thread calls {@code bytes}, which must be cheap and take no lock. */
+    /** Counts a kind of state towards the heap. {@code bytes} may be called on any thread, and must be cheap and take no lock. */
     public void countHeap(LongSupplier bytes) {
         states.add(bytes);
     }
 
-    /** The limit of the sum, for the broker's status and metrics. The limit of each kind counts the refusals. */
+    /** The limit on the total, for the broker's status and metrics. Rejections are counted by each kind's own limit. */
     public StateLimit limit() {
         return new StateLimit(ALL, this::usedRatio);
     }
 
-    /** A cluster without ACLs has no limit of the sum. */
+    /** A cluster without ACLs has no limit on the total. */
     private double usedRatio() {
         if (acls.get().isEmpty()) {
             return 0;

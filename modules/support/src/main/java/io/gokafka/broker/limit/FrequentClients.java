@@ -10,17 +10,17 @@ import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Finds the client that has lately added most entries to some state, in constant memory (the algorithm of Misra and Gries).
+ * Finds the client that has recently added the most entries to some state, in constant memory (the Misra-Gries algorithm).
  *
- * <p>Clients number their ids, and their addresses change. So a client is a user together with the pattern of a client id.
+ * <p>Clients number their IDs and change their addresses, so a client is identified by its user and the pattern of its client ID.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class FrequentClients {
     private static final int MAX_CLIENTS = 16;
     private static final int MAX_ID_LENGTH = 100;
 
-    /** All counts are halved when their sum reaches this number, so that a mended client is forgotten. */
+    /** All counts are halved when their sum reaches this number, so that a client that has been fixed is eventually forgotten. */
     private static final int HALVED_AT = 2_000;
 
     /** A UUID, a long hexadecimal number, or a decimal number. */
@@ -29,9 +29,9 @@ final class FrequentClients {
     /**
      * A client, as printable text.
      *
-     * @param id the client id, with {@code *} for each number
+     * @param id the client ID, with {@code *} for each number
      * @param host where the client's latest entry came from
-     * @param entries the client has added at least so many of the latest entries
+     * @param entries a lower bound on how many of the latest entries it added
      * @param outOf the number of those latest entries
      */
     record Client(String id, String user, String host, int entries, int outOf) {}

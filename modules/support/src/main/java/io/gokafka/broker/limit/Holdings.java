@@ -7,12 +7,12 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what each name holds of a limit. The sums by team exist only after somebody has asked for them, and are made anew when the ACLs have changed.
+ * Counts how much of a limit each name holds. The totals by team are computed on first request, and recomputed when the ACLs change.
  *
- * <p>Threading: safe for use by several threads. No other lock is taken under this object's lock.
+ * <p>Thread-safe. No other lock is taken while this object's lock is held.
  */
 public final class Holdings implements Use {
-    /** Beyond so many sums, further teams without an ACL count as {@link Teams#OTHERS}. */
+    /** Beyond this many totals, further teams without an ACL count as {@link Teams#OTHERS}. */
     static final int MAX_SUMS = 1_000;
 
     private static final class Sum {
@@ -22,17 +22,17 @@ public final class Holdings implements Use {
 
     private final Map<String, Long> amounts = new HashMap<>();
 
-    /** An empty sum stays, so that a name always leaves the sum that the name has entered. */
+    /** An empty total is kept, so that a name is always subtracted from the total that it was added to. */
     private final Map<Team, Sum> sums = new HashMap<>();
 
     private @Nullable Teams summedFor;
     private long totalWhenSummed;
     private volatile long total;
 
-    /** Holds nothing. */
+    /** Creates an empty instance. */
     public Holdings() {}
 
-    /** Counts more for a name, or less when {@code change} is negative. A name that holds nothing takes no memory. */
+    /** Adds to a name's amount, or subtracts if {@code change} is negative. A name that holds nothing uses no memory. */
     public synchronized void add(String name, long change) {
         if (change == 0) {
             return;

@@ -1,13 +1,13 @@
 package io.gokafka.broker.limit;
 
 /**
- * Why a {@link FairShare} has no room. All values are in the unit of the limit.
+ * Why a {@link FairShare} has no room. All values are in the limit's unit.
  *
  * @param used what all teams hold
- * @param held what the asking team holds; equals {@code used} for {@link Cause#LIMIT}
+ * @param held what the requesting team holds; equals {@code used} for {@link Cause#LIMIT}
  */
 public record Shortage(Cause cause, long limit, long used, long held) {
-    /** The rule that refuses. */
+    /** The rule that caused the rejection. */
     public enum Cause {
         /** The cluster has one team, or the request alone is above the limit. */
         LIMIT,

@@ -11,10 +11,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * A broker's limit of one kind of state that clients create. Tells operators how much is used, which client adds most, and what helps. The
- * owner of the state counts the use, and decides whom to refuse.
+ * A broker's limit on one kind of client-created state. It tells operators how much is used, which client adds the most, and what to do.
+ * The state's owner tracks the usage and decides what to reject.
  *
- * <p>Threading: safe for use by several threads; nothing waits.
+ * <p>Thread-safe, and never blocks.
  */
 public final class StateLimit {
     private static final System.Logger LOG = System.getLogger(StateLimit.class.getName());
@@ -28,11 +28,11 @@ public final class StateLimit {
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     /**
-     * The words for a kind of state.
+     * The wording for a kind of state.
      *
-     * @param label the name in the metrics
+     * @param label its name in the metrics
      * @param entries what clients add, in the plural
-     * @param remedy what helps beside a larger heap, in whole sentences
+     * @param remedy what helps besides a larger heap, in complete sentences
      */
     public record Kind(String label, String entries, String remedy) {}
 
@@ -43,34 +43,34 @@ public final class StateLimit {
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong nextLog = new AtomicLong(System.nanoTime());
 
-    /** {@code usedRatio} gives the use divided by the limit, and must be cheap. */
+    /** {@code usedRatio} returns the usage divided by the limit, and must be cheap. */
     public StateLimit(Kind kind, DoubleSupplier usedRatio) {
         this(kind, usedRatio, Optional::empty);
     }
 
-    /** A limit whose warning also has the sentence of {@link FairShare#describeLargest}. */
+    /** A limit whose warning also includes the sentence from {@link FairShare#describeLargest}. */
     public StateLimit(Kind kind, DoubleSupplier usedRatio, Supplier<Optional<String>> largestTeam) {
         this.largestTeam = largestTeam;
         this.kind = kind;
         this.usedRatio = usedRatio;
     }
 
-    /** The words for this state. */
+    /** The wording for this state. */
     public Kind kind() {
         return kind;
     }
 
-    /** The use divided by the limit. Established clients and stored data can take the ratio above 1. */
+    /** The usage divided by the limit. Established clients and stored data can push it above 1. */
     public double usedRatio() {
         return usedRatio.getAsDouble();
     }
 
-    /** How many requests were refused since the broker's start. */
+    /** The number of requests rejected since startup. */
     public long refusals() {
         return refusals.get();
     }
 
-    /** Notes that a client asks for a new entry, whether the client gets the entry or not. */
+    /** Records that a client requested a new entry, whether or not it gets one. */
     public void askedBy(RequestContext client) {
         if (usedRatio() >= COUNTING_RATIO) {
             clients.add(client);
@@ -78,22 +78,22 @@ public final class StateLimit {
     }
 
     /**
-     * Counts a refusal, and logs one refusal a minute. Most of Kafka's responses have no field for the message.
+     * Counts a rejection, and logs at most one per minute, since most Kafka responses have no field for the message.
      *
-     * @param what what is refused, such as {@code the new group 'billing'}
+     * @param what what is rejected, such as {@code the new group 'billing'}
      * @return the exception for the caller to throw
      */
     public RequestException refusal(ErrorCode code, String what) {
         return refusal(code, what, "the memory limit for " + kind.entries + " has been reached");
     }
 
-    /** The same with the limit and the present use, which are counted in {@code unit}. */
+    /** Counts a rejection whose message includes the limit and the current usage, in {@code unit}. */
     public RequestException refusal(ErrorCode code, String what, Shortage shortage, String unit) {
         return refusal(
                 code, what, "the memory limit for " + kind.entries + " has been reached: " + shortage.describe(unit));
     }
 
-    /** The same with another reason, which has no full stop. */
+    /** Counts a rejection with a custom reason, which has no final period. */
     public RequestException refusal(ErrorCode code, String what, String reason) {
         refusals.incrementAndGet();
         String message = "the broker rejected " + Printable.text(what) + ": " + reason + ".";
@@ -105,12 +105,12 @@ public final class StateLimit {
         return new RequestException(code, message + remedy());
     }
 
-    /** Near the limit: the client id that adds most entries, with {@code *} for each number. */
+    /** Near the limit, the client ID that adds the most entries, with {@code *} for each number. */
     public Optional<String> mainClientId() {
         return usedRatio() < WARNING_RATIO ? Optional.empty() : clients.first().map(FrequentClients.Client::id);
     }
 
-    /** Near the limit: the warning for {@code gokafka status}. */
+    /** Near the limit, the warning for {@code gokafka status}. */
     public Optional<String> warning() {
         double ratio = usedRatio();
         if (ratio < WARNING_RATIO) {

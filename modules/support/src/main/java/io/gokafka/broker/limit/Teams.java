@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Tells whose share a name counts towards. No owner is stored: the most specific ACLs that let somebody fill the name decide, and their principals are
- * the team. A name that only {@code *} covers counts towards its first word.
+ * Determines whose share a name counts toward. No owner is stored. Instead, the team consists of the principals in the most specific ACLs
+ * that allow filling that name. A name that only {@code *} covers counts toward its first word.
  *
- * <p>Threading: immutable.
+ * <p>Immutable.
  */
 public final class Teams {
     /**
@@ -26,13 +26,13 @@ public final class Teams {
      */
     public record Team(String name, boolean hasAcl) {}
 
-    /** Has the names without an ACL and without a first word, such as UUIDs. */
+    /** The team of names with neither an ACL nor a first word, such as UUIDs. */
     static final Team OTHERS = new Team("other names", false);
 
     /** A cluster without ACLs. */
     public static final Teams NONE = new Teams(List.of(), ResourceType.TOPIC);
 
-    /** The start of a hexadecimal number is no word. */
+    /** The start of a hexadecimal number is not a word. */
     private static final Pattern FIRST_WORD = Pattern.compile("(?!\\p{XDigit}{8})_*+\\p{L}{2,40}+(?=\\d*+([\\W_]|$))");
 
     private final List<Acl> source;

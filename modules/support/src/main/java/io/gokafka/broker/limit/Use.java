@@ -4,7 +4,7 @@ import io.gokafka.broker.limit.Teams.Team;
 import java.util.Map;
 import java.util.function.Function;
 
-/** How much of a limit is taken, in the unit of the limit. */
+/** The usage of a limit, in the limit's unit. */
 public interface Use {
     /** What all teams hold. Cheap. */
     long total();
@@ -12,7 +12,7 @@ public interface Use {
     /** What each team holds. A team that holds nothing may be missing. */
     Map<Team, Long> byTeam(Teams teams);
 
-    /** A use whose division among the teams is computed on demand. */
+    /** A usage whose breakdown by team is computed on demand. */
     static Use of(long total, Function<Teams, Map<Team, Long>> byTeam) {
         return new Use() {
             @Override

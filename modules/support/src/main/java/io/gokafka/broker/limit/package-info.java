@@ -1,4 +1,4 @@
-/** The limits of the state that clients make a broker remember, which clients fill that state, and the fair share of each team. */
+/** Limits on the state that clients make a broker remember, with tracking of which clients fill it, and a fair share for each team. */
 @NullMarked
 package io.gokafka.broker.limit;
 

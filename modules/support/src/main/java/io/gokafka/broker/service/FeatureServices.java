@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the providers of a service of features, also in a fat jar. A packer that merges no files in {@code META-INF/services} keeps the file of one
- * feature. So the broker's jar has a second list, with a line "SERVICE PROVIDER" for each provider.
+ * Finds the providers of a feature service, even in a fat jar. A packager that does not merge the files in {@code META-INF/services} keeps
+ * only one feature's file, so the broker's jar has a second list, with a "SERVICE PROVIDER" line for each provider.
  */
 public final class FeatureServices {
     private static final String LIST = "META-INF/gokafka-features";
 
-    /** The providers of plugin folders, by service and class. Guarded by the class's lock, as is {@link #LOADED}. */
+    /** The providers from plugin directories, by service and class. Guarded by the class's lock, as is {@link #LOADED}. */
     private static final Map<Class<?>, Map<Class<?>, Object>> ADDED = new HashMap<>();
 
     private static final Set<Class<?>> LOADED = new HashSet<>();
@@ -29,9 +29,9 @@ public final class FeatureServices {
     private FeatureServices() {}
 
     /**
-     * Adds the providers of a plugin folder to the results of {@link #load}. A class that was added before is skipped.
+     * Adds the providers from a plugin directory to the results of {@link #load}. A class that was added before is skipped.
      *
-     * @throws ConfigException when the service was loaded without one of these providers
+     * @throws ConfigException if the service was already loaded without one of these providers
      */
     public static synchronized <T> void add(Class<T> service, List<T> providers) {
         Map<Class<?>, Object> added = ADDED.computeIfAbsent(service, _ -> new HashMap<>());
@@ -52,10 +52,10 @@ public final class FeatureServices {
     }
 
     /**
-     * A new object of each declared provider, and the added providers, sorted by the names of the classes.
+     * A new instance of each declared provider, plus the added providers, sorted by class name.
      *
      * @param declared the loader of a module that {@code uses} the service
-     * @throws ServiceConfigurationError when a provider cannot be made
+     * @throws ServiceConfigurationError if a provider cannot be instantiated
      */
     public static <T> List<T> load(Class<T> service, ServiceLoader<T> declared) {
         Map<String, T> found = new TreeMap<>();

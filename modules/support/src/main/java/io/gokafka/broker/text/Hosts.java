@@ -4,11 +4,11 @@ import io.gokafka.api.security.Acl;
 import java.math.BigInteger;
 import java.net.InetAddress;
 
-/** The hosts of rules and of clients. Only IP addresses count; no name is ever looked up. Pure. */
+/** Matches client hosts against the hosts in ACLs. Only IP addresses count, and no name is ever resolved. All methods are pure. */
 public final class Hosts {
     private Hosts() {}
 
-    /** The host of {@code host:port} or {@code [v6]:port}, without a zone; other texts as they are. */
+    /** The host of {@code host:port} or {@code [v6]:port}, without a zone. Any other text is returned unchanged. */
     public static String of(String remote) {
         if (remote.startsWith("[")) {
             return remote.substring(1).split("[%\\]]", 2)[0];
@@ -17,12 +17,12 @@ public final class Hosts {
         return colon < 0 ? remote : remote.substring(0, colon);
     }
 
-    /** Whether a rule may have this host: {@code *}, an address, or a range as {@code 10.0.0.0/8}. */
+    /** Whether this is a valid ACL host: {@code *}, an address, or a range such as {@code 10.0.0.0/8}. */
     public static boolean isValid(String ofRule) {
         return covers(ofRule, ofRule.split("/", 2)[0]);
     }
 
-    /** Whether the host of a rule stands for a client's. Spellings of one IPv6 address are the same. */
+    /** Whether an ACL's host matches a client's. Different spellings of an IPv6 address are equal. */
     public static boolean covers(String ofRule, String host) {
         if (ofRule.equals(Acl.ANY)) {
             return true;

@@ -1,8 +1,8 @@
 package io.gokafka.broker.text;
 
 /**
- * What clients call groups and members, and the reasons that they give, as text for logs and error messages: it stays on its line, does
- * nothing to a terminal, and is not too long.
+ * Sanitizes client-supplied text, such as group names, member names and reasons, for logs and error messages. The result stays on one line,
+ * has no terminal control characters and is limited in length.
  */
 public final class Printable {
     /** Messages quote more than one name, and some transports carry them in headers. */
@@ -12,17 +12,17 @@ public final class Printable {
 
     private Printable() {}
 
-    /** A name or a reason. */
+    /** Sanitizes a name or a reason. */
     public static String text(String text) {
         return printable(text, MAX_TEXT);
     }
 
-    /** A message that may quote names. */
+    /** Sanitizes a message that may quote names. */
     public static String message(String message) {
         return printable(message, MAX_MESSAGE);
     }
 
-    /** A text that must not be cut. */
+    /** Sanitizes text without truncating it. */
     public static String whole(String text) {
         return printable(text, Integer.MAX_VALUE);
     }

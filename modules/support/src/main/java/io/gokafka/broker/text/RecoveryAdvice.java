@@ -1,8 +1,11 @@
 package io.gokafka.broker.text;
 
-/** What brokers tell an operator while the metadata has no leader. Most outages pass, so the advice names the help and not the command line. */
+/**
+ * What brokers tell an operator while the metadata has no leader. Most outages are temporary, so the advice points to the help rather than
+ * giving the command.
+ */
 public final class RecoveryAdvice {
-    /** A whole sentence without its full stop. */
+    /** A complete sentence without its final period. */
     public static final String LAST_RESORT =
             "As a last resort, if a majority of brokers have permanently lost their data, see 'gokafka help storage recover'";
 

@@ -2,14 +2,14 @@ package io.gokafka.broker.text;
 
 /** The warning about partitions with two replicas. Kafka serves such a partition from one replica, but Raft needs a majority, which is both. */
 public final class TwoReplicas {
-    /** A whole sentence. */
+    /** A complete sentence. */
     public static final String RISK =
             "A partition with two replicas goes offline whenever either of its brokers restarts.";
 
     private TwoReplicas() {}
 
     /**
-     * The risk and its remedy, as whole sentences.
+     * The risk and its remedy, as complete sentences.
      *
      * @param factor the topic's replication factor. A partition that has fewer replicas gets more as brokers join
      * @param brokers the cluster's brokers that are not leaving

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Names and patterns, in which {@code *} stands for any characters. Immutable. */
+/** Matches names against patterns, in which {@code *} matches any characters. Immutable. */
 public final class Wildcards implements Predicate<String> {
     private final Set<String> names = new HashSet<>();
     private final List<List<String>> wildcards = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class Wildcards implements Predicate<String> {
         return names.contains(name) || wildcards.stream().anyMatch(parts -> matches(parts, name));
     }
 
-    /** The first place of each middle part is the best place, so nothing is tried twice. */
+    /** The earliest match of each middle part is always the best one, so there is no backtracking. */
     private static boolean matches(List<String> parts, String name) {
         if (!name.startsWith(parts.getFirst())) {
             return false;

@@ -1,4 +1,4 @@
-/** Text that clients choose: names made printable, and host addresses. */
+/** Handles client-supplied text: printable names and host addresses. */
 @NullMarked
 package io.gokafka.broker.text;
 

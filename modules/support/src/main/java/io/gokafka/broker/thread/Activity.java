@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * Records whether a component has been used within the last minute, so that its {@link Worker} can tick slowly on an idle broker.
  *
- * <p>Threading: thread-safe. It serves one worker.
+ * <p>Thread-safe. It serves one worker.
  */
 public final class Activity {
     static final Duration RECENT = Duration.ofMinutes(1);

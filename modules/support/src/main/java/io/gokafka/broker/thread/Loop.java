@@ -12,7 +12,7 @@ public interface Loop {
         /** Gives each loop its own thread. */
         Driver THREADS = Loop::begin;
 
-        /** Takes over a loop that has not begun. */
+        /** Takes over a loop that has not been started. */
         void drive(Loop loop);
     }
 

@@ -9,10 +9,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Timeouts that usually wake no timer thread. Scheduling wakes no thread, because a sentinel task is due earlier. Cancelling wakes none either.
- * {@link CompletableFuture#orTimeout} and a virtual thread's timed park wake a thread for both, for every produced or awaited batch.
+ * Timeouts that usually wake no timer thread. Scheduling one wakes no thread because a sentinel task is due earlier, and neither does
+ * canceling it. {@link CompletableFuture#orTimeout} and a virtual thread's timed park wake a thread for both, which would happen for every
+ * produced or awaited batch.
  *
- * <p>Threading: safe for use by several threads; one platform thread waits for the earliest end.
+ * <p>Thread-safe. One platform thread waits for the earliest timeout.
  */
 public final class TimeOuts {
     /** The period of the sentinel task. Only a task that becomes the earliest wakes the timer, and the sentinel is usually the earliest. */
@@ -32,11 +33,11 @@ public final class TimeOuts {
                         .inheritInheritableThreadLocals(false)
                         .name("time-outs")
                         .factory());
-        timer.setRemoveOnCancelPolicy(true); // a cancelled timeout leaves the queue at once
+        timer.setRemoveOnCancelPolicy(true); // a canceled timeout leaves the queue immediately
         return timer;
     }
 
-    /** Fails a future with {@link TimeoutException}, on a virtual thread of its own, unless it is done in time; returns it. */
+    /** Fails a future with {@link TimeoutException} on a new virtual thread unless it completes in time. Returns the same future. */
     public static <T> CompletableFuture<T> end(CompletableFuture<T> future, Duration atMost) {
         if (!future.isDone()) {
             Future<?> end = in(atMost.toNanos(), () -> late(future));
@@ -45,7 +46,7 @@ public final class TimeOuts {
         return future;
     }
 
-    /** Runs a short task on the timer's thread after a delay, unless the task is cancelled. */
+    /** Runs a short task on the timer's thread after a delay, unless the task is canceled. */
     public static Future<?> in(long nanos, Runnable what) {
         if (!used) {
             used = true;

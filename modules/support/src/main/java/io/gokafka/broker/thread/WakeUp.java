@@ -12,7 +12,7 @@ public final class WakeUp {
     private final Thread waiter = Thread.currentThread();
     private volatile boolean woken;
 
-    /** Ends the wait, or the next one. */
+    /** Ends the current or next wait. */
     public void wake() {
         if (!woken) {
             woken = true;
@@ -25,7 +25,7 @@ public final class WakeUp {
         woken = false;
     }
 
-    /** Waits until woken or until {@link System#nanoTime} reaches a deadline; false when it was the deadline. */
+    /** Waits until woken or until {@link System#nanoTime} reaches a deadline. Returns false on a timeout. */
     public boolean await(long deadlineNanos) throws InterruptedException {
         if (woken) {
             return true;

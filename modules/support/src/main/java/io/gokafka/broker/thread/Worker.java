@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Does one thing again and again on a virtual thread: soon after each {@link #wake}, and at the latest after an interval. What
- * happens while it works makes it work once more. A failure is logged, and it goes on.
+ * Runs a task repeatedly on a virtual thread: soon after each {@link #wake}, and at least once per interval. A wake-up during a run causes
+ * another run. Failures are logged, and do not stop the worker.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class Worker implements Loop, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -19,9 +19,9 @@ public final class Worker implements Loop, AutoCloseable {
     private static final long[] STEP_NANOS = {1_000_000_000, 500_000_000, 100_000_000};
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
-    /** What it does; may block. */
+    /** The work to repeat, which may block. */
     public interface Task {
-        /** Does it once. */
+        /** Runs the task once. */
         void run() throws InterruptedException;
     }
 
@@ -37,32 +37,32 @@ public final class Worker implements Loop, AutoCloseable {
         this.thread = Thread.ofVirtual().name(name).unstarted(this::work);
     }
 
-    /** Starts one; it works at once. */
+    /** Creates and starts a worker, whose first run is immediate. */
     public static Worker start(String name, Duration interval, Task task) {
         Worker worker = of(name, interval, task);
         worker.begin();
         return worker;
     }
 
-    /** Makes one that works from {@link #begin} on, for an owner whose parts wake it. */
+    /** Creates a worker that does not run until {@link #begin}, for an owner whose components need to wake it. */
     public static Worker of(String name, Duration interval, Task task) {
         return new Worker(name, () -> interval, task);
     }
 
-    /** Like {@link #of}, for a short interval that matters only while there is activity. Otherwise it works once a second. */
+    /** Like {@link #of}, for a short interval that matters only while there is activity. Otherwise it runs once a second. */
     public static Worker whileActive(String name, Duration interval, Activity activity, Task task) {
         Worker worker = new Worker(name, () -> activity.isRecent() ? interval : IDLE_INTERVAL, task);
         activity.onResume(worker::wake);
         return worker;
     }
 
-    /** Starts it, once; it works at once. */
+    /** Starts the worker, whose first run is immediate. Call this only once. */
     @Override
     public void begin() {
         thread.start();
     }
 
-    /** Works once, as if the interval had passed, and returns whether it had been woken. A closed worker does nothing. */
+    /** Runs the task once, as if the interval had passed, and returns whether it had been woken. A closed worker does nothing. */
     @Override
     public boolean step() throws InterruptedException {
         if (closed) {
@@ -78,12 +78,12 @@ public final class Worker implements Loop, AutoCloseable {
         return thread.getName();
     }
 
-    /** Makes it work soon; cheap, for any thread. */
+    /** Triggers a run soon. Cheap, and may be called from any thread. */
     public void wake() {
         signal.release();
     }
 
-    /** Interrupts what it does, and waits for its end. */
+    /** Interrupts the task, and waits for the thread to exit. */
     @Override
     public void close() {
         closed = true;
@@ -109,7 +109,7 @@ public final class Worker implements Loop, AutoCloseable {
         }
     }
 
-    /** Ends a pause of whole steps up to one step early, so that the workers of an idle broker share their wake-ups. */
+    /** Shortens a pause of whole steps by up to one step, so that the workers of an idle broker share their wake-ups. */
     static long pauseNanos(Duration interval, long now) {
         long nanos = TimeUnit.NANOSECONDS.convert(interval);
         for (long step : STEP_NANOS) {
@@ -127,7 +127,7 @@ public final class Worker implements Loop, AutoCloseable {
             if (closed) {
                 return;
             }
-            if (Shortage.isCauseOf(e)) { // no defect, and it may take a while
+            if (Shortage.isCauseOf(e)) { // not a bug, and it may last a while
                 LOG.log(Level.WARNING, "{0} will retry: {1}", thread.getName(), e.toString());
             } else {
                 LOG.log(Level.WARNING, thread.getName() + " failed and will retry: " + e, e);

@@ -1,4 +1,4 @@
-/** Background work that repeats. */
+/** Recurring background work. */
 @NullMarked
 package io.gokafka.broker.thread;
 
