@@ -19,6 +19,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -220,7 +221,7 @@ record KafkaProperties(Path file, Properties values) {
         try {
             return TextFiles.read(file);
         } catch (InvalidTextException e) {
-            throw new ConfigException(e.getMessage());
+            throw new ConfigException(Objects.requireNonNull(e.getMessage()));
         } catch (IOException e) {
             throw new ConfigException(
                     Files.exists(file)
