@@ -58,14 +58,14 @@ public final class ClockWatch {
     private final ReentrantLock comparing = new ReentrantLock();
     private Set<BrokerId> compared = Set.of();
     private long due;
-    private long waitsSince;
+    private long waitingSince;
     private volatile Optional<String> warning = Optional.empty();
 
     public ClockWatch(ClusterClock clock, Members members) {
         this.clock = clock;
         this.members = members;
         this.due = clock.steadyMillis();
-        this.waitsSince = due;
+        this.waitingSince = due;
     }
 
     /** What is wrong with this broker's time, and the remedy. Does not block. */
@@ -78,7 +78,7 @@ public final class ClockWatch {
         comparing.lockInterruptibly();
         try {
             if (!members.isServing()) {
-                waitsSince = clock.steadyMillis();
+                waitingSince = clock.steadyMillis();
             }
             Optional<Set<BrokerId>> others = members.others();
             if (others.isPresent()
@@ -102,7 +102,7 @@ public final class ClockWatch {
         long now = clock.steadyMillis();
         int silent = others.size() - readings.size();
         if (!readings.isEmpty()) {
-            waitsSince = now;
+            waitingSince = now;
         }
         clock.accept(new ClockComparison(
                 own,
@@ -114,9 +114,9 @@ public final class ClockWatch {
                         .map(each -> each.offsetOf(each.answer().confirmedTime(), own))
                         .toList(),
                 silent,
-                now - waitsSince >= MAX_WAIT_MILLIS));
+                now - waitingSince >= MAX_WAIT_MILLIS));
         compared = others;
-        report(problem(now - waitsSince));
+        report(problem(now - waitingSince));
         due = warning.isPresent() || silent > readings.size() ? now : now + INTERVAL_MILLIS;
     }
 
@@ -138,12 +138,12 @@ public final class ClockWatch {
     private Optional<String> problem(long waitedMillis) {
         if (clock.doubt().isPositive()) {
             return Optional.of(
-                    "Broker clocks differ by " + inWords(clock.doubt())
+                    "Broker clocks differ by " + describeDuration(clock.doubt())
                             + ", and no majority agrees on the time. The broker uses the earlier clock for deletion and delivery. Synchronize the clocks on all machines, for example with NTP.");
         }
         if (clock.isMachineWrong()) {
             return Optional.of(
-                    "The system clock is " + inWords(clock.skew().abs())
+                    "The system clock is " + describeDuration(clock.skew().abs())
                             + (clock.skew().isPositive() ? " ahead of" : " behind")
                             + " cluster time, so the broker is using cluster time. Correct the system clock, for example with NTP.");
         }
@@ -163,7 +163,7 @@ public final class ClockWatch {
         warning = problem;
     }
 
-    private static String inWords(Duration span) {
+    private static String describeDuration(Duration span) {
         long seconds = span.toSeconds();
         if (span.toDays() >= 2) {
             return Math.round(seconds / 86_400.0) + " days";

@@ -20,11 +20,11 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterClock implements BrokerClock {
     /** The machine's clock has jumped if it moves by more than this many milliseconds relative to the monotonic clock. */
-    private static final long JUMP = 1000;
+    private static final long JUMP_MILLIS = 1000;
 
     private final InstantSource machine;
     private final LongSupplier nanos;
-    private final AtomicBoolean jumpIsTold = new AtomicBoolean();
+    private final AtomicBoolean isJumpReported = new AtomicBoolean();
     private volatile Runnable onJump = () -> {};
     private volatile State state;
     private volatile Optional<Uptime> uptime = Optional.empty();
@@ -96,9 +96,9 @@ public final class ClusterClock implements BrokerClock {
             return time;
         }
         long steady = steadyMillis();
-        if (Math.abs(time - steady - now.own()) > JUMP) {
+        if (Math.abs(time - steady - now.own()) > JUMP_MILLIS) {
             time = steady + now.own();
-            if (!jumpIsTold.getAndSet(true)) {
+            if (!isJumpReported.getAndSet(true)) {
                 onJump.run();
             }
         }
@@ -136,7 +136,7 @@ public final class ClusterClock implements BrokerClock {
         long ahead = Math.max(0, Math.min(own, ownNow) - estimate.latest());
         long behind = Math.max(0, estimate.earliest() - Math.max(own, ownNow));
         state = new State(estimate, own, ahead - behind, comparison.reached(estimate), comparison.isOfSingleBroker());
-        jumpIsTold.set(false);
+        isJumpReported.set(false);
     }
 
     /** Sets the periods in which this broker has served; empty while it is not serving. */
@@ -172,6 +172,6 @@ public final class ClusterClock implements BrokerClock {
 
     /** Whether the machine's clock has jumped since the last comparison. */
     public boolean hasJumped() {
-        return Math.abs(machineOffset() - state.own()) > JUMP;
+        return Math.abs(machineOffset() - state.own()) > JUMP_MILLIS;
     }
 }

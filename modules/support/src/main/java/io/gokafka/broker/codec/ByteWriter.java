@@ -56,11 +56,11 @@ public final class ByteWriter {
         values.forEach(
                 p -> byTopic.computeIfAbsent(p.topic(), t -> new TreeSet<>()).add(p.partition()));
         number(byTopic.size());
-        byTopic.forEach((topic, partitions) -> text(topic).distances(partitions));
+        byTopic.forEach((topic, partitions) -> text(topic).deltas(partitions));
         return this;
     }
 
-    private void distances(SortedSet<Integer> ascending) {
+    private void deltas(SortedSet<Integer> ascending) {
         number(ascending.size());
         int last = 0;
         for (int value : ascending) {

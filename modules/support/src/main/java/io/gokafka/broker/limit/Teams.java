@@ -43,7 +43,7 @@ public final class Teams {
     Teams(List<Acl> acls, ResourceType type) {
         source = acls;
         Map<Boolean, List<Acl>> prefixed = acls.stream()
-                .filter(acl -> acl.allows() && acl.type() == type && letsFill(acl))
+                .filter(acl -> acl.allows() && acl.type() == type && allowsFilling(acl))
                 .collect(Collectors.partitioningBy(Acl::prefixed));
         byName = teamsOf(prefixed.getOrDefault(false, List.of()));
         byPrefix = teamsOf(prefixed.getOrDefault(true, List.of()));
@@ -54,7 +54,7 @@ public final class Teams {
                 .toList();
     }
 
-    private static boolean letsFill(Acl acl) {
+    private static boolean allowsFilling(Acl acl) {
         return acl.type() == ResourceType.GROUP
                 ? acl.operation().implies(Operation.READ)
                 : acl.operation().implies(Operation.WRITE) || acl.operation().implies(Operation.CREATE);

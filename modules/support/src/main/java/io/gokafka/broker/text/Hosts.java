@@ -18,17 +18,17 @@ public final class Hosts {
     }
 
     /** Whether this is a valid ACL host: {@code *}, an address, or a range such as {@code 10.0.0.0/8}. */
-    public static boolean isValid(String ofRule) {
-        return covers(ofRule, ofRule.split("/", 2)[0]);
+    public static boolean isValid(String ruleHost) {
+        return covers(ruleHost, ruleHost.split("/", 2)[0]);
     }
 
     /** Whether an ACL's host matches a client's. Different spellings of an IPv6 address are equal. */
-    public static boolean covers(String ofRule, String host) {
-        if (ofRule.equals(Acl.ANY)) {
+    public static boolean covers(String ruleHost, String host) {
+        if (ruleHost.equals(Acl.ANY)) {
             return true;
         }
         try {
-            String[] parts = ofRule.split("/", 2);
+            String[] parts = ruleHost.split("/", 2);
             byte[] range = InetAddress.ofLiteral(parts[0]).getAddress();
             byte[] address = InetAddress.ofLiteral(host).getAddress();
             int all = range.length * Byte.SIZE;

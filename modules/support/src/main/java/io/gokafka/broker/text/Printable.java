@@ -27,13 +27,13 @@ public final class Printable {
         return printable(text, Integer.MAX_VALUE);
     }
 
-    private static String printable(String text, int most) {
-        if (text.length() <= most && text.codePoints().noneMatch(Printable::acts)) {
+    private static String printable(String text, int maxLength) {
+        if (text.length() <= maxLength && text.codePoints().noneMatch(Printable::isControl)) {
             return text;
         }
         StringBuilder shown = new StringBuilder();
-        text.codePoints().limit(most).forEach(c -> {
-            if (!acts(c)) {
+        text.codePoints().limit(maxLength).forEach(c -> {
+            if (!isControl(c)) {
                 shown.appendCodePoint(c);
             } else if (Character.isBmpCodePoint(c)) {
                 shown.append("\\u%04x".formatted(c));
@@ -41,12 +41,12 @@ public final class Printable {
                 shown.append("\\u{%x}".formatted(c));
             }
         });
-        return text.length() <= 2L * most && text.codePointCount(0, text.length()) <= most
+        return text.length() <= 2L * maxLength && text.codePointCount(0, text.length()) <= maxLength
                 ? shown.toString()
                 : shown.append("...").toString();
     }
 
-    private static boolean acts(int codePoint) {
+    private static boolean isControl(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,

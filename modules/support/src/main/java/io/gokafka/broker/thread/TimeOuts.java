@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class TimeOuts {
     /** The period of the sentinel task. Only a task that becomes the earliest wakes the timer, and the sentinel is usually the earliest. */
-    private static final long FIRST_MILLIS = 250;
+    private static final long SENTINEL_MILLIS = 250;
 
     private static final ScheduledThreadPoolExecutor TIMER = timer();
-    private static final AtomicBoolean FIRST_RUNS = new AtomicBoolean();
+    private static final AtomicBoolean SENTINEL_SCHEDULED = new AtomicBoolean();
     private static volatile boolean used;
 
     private TimeOuts() {}
@@ -38,9 +38,9 @@ public final class TimeOuts {
     }
 
     /** Fails a future with {@link TimeoutException} on a new virtual thread unless it completes in time. Returns the same future. */
-    public static <T> CompletableFuture<T> end(CompletableFuture<T> future, Duration atMost) {
+    public static <T> CompletableFuture<T> end(CompletableFuture<T> future, Duration timeout) {
         if (!future.isDone()) {
-            Future<?> end = in(atMost.toNanos(), () -> late(future));
+            Future<?> end = in(timeout.toNanos(), () -> late(future));
             var _ = future.whenComplete((result, fault) -> end.cancel(false));
         }
         return future;
@@ -51,23 +51,23 @@ public final class TimeOuts {
         if (!used) {
             used = true;
         }
-        if (!FIRST_RUNS.get() && FIRST_RUNS.compareAndSet(false, true)) {
-            awaitFirst();
+        if (!SENTINEL_SCHEDULED.get() && SENTINEL_SCHEDULED.compareAndSet(false, true)) {
+            scheduleSentinel();
         }
         return TIMER.schedule(what, nanos, TimeUnit.NANOSECONDS);
     }
 
-    private static void awaitFirst() {
+    private static void scheduleSentinel() {
         used = false;
-        var _ = TIMER.schedule(TimeOuts::first, FIRST_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = TIMER.schedule(TimeOuts::sentinel, SENTINEL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Schedules the sentinel again while timeouts are in use. */
-    private static void first() {
+    private static void sentinel() {
         if (used) {
-            awaitFirst();
+            scheduleSentinel();
         } else {
-            FIRST_RUNS.set(false);
+            SENTINEL_SCHEDULED.set(false);
         }
     }
 
