@@ -28,7 +28,7 @@ public final class ReleasedList {
 
     /**
      * Drops the lines that the changelog's newest section removes. An entry names a whole line, or its first words, so a type or a command
-     * takes its members or flags with it.
+     * takes its members or flags with it. {@code prefix.*} names every setting with that prefix.
      */
     static List<String> without(String changelog, List<String> lines) {
         List<String> removed = changelog
@@ -44,7 +44,13 @@ public final class ReleasedList {
                 .map(name -> name.group(1))
                 .toList();
         return lines.stream()
-                .filter(line -> removed.stream().noneMatch(name -> (line + " ").startsWith(name + " ")))
+                .filter(line -> removed.stream().noneMatch(name -> names(name, line)))
                 .toList();
+    }
+
+    private static boolean names(String entry, String line) {
+        return entry.endsWith(".*")
+                ? line.startsWith(entry.substring(0, entry.length() - 1))
+                : (line + " ").startsWith(entry + " ");
     }
 }

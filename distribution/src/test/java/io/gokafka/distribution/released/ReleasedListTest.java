@@ -20,6 +20,7 @@ class ReleasedListTest {
                 ### Removed
 
                 - `consume --old` and `api.Old`: use `consume --new`.
+                - `old.*`: use `older.*`.
 
                 ## 1.0
 
@@ -27,8 +28,9 @@ class ReleasedListTest {
 
                 - `returned`: gone in this version.
                 """;
-        List<String> kept = List.of("changed", "consume --older", "consume --new", "api.Older exists", "returned");
-        List<String> removed = List.of("consume --old", "api.Old exists", "api.Old name() String");
+        List<String> kept =
+                List.of("changed", "consume --older", "consume --new", "api.Older exists", "returned", "older.window");
+        List<String> removed = List.of("consume --old", "api.Old exists", "api.Old name() String", "old.window");
 
         assertEquals(kept, ReleasedList.without(changelog, kept));
         assertEquals(List.of(), ReleasedList.without(changelog, removed));
