@@ -143,8 +143,9 @@ class LegacyLayoutIT {
 
     private static BrokerNode unpack(SampleFolder brokers) throws Exception {
         brokers.unpack(Release.FORMAT_1.archive("rocksdb", "jgroups"));
-        return brokers.cluster.add(Stream.concat(Stream.of("storage=rocksdb"), SampleFolder.NO_EXPIRY.stream())
-                .toArray(String[]::new));
+        return brokers.cluster.add(
+                Stream.concat(Stream.of("storage=rocksdb"), Stream.of(SampleFolder.noExpiry(Release.FORMAT_1)))
+                        .toArray(String[]::new));
     }
 
     private static void assertLogged(BrokerNode node, String text) {

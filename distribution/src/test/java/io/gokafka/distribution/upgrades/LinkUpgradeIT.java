@@ -1,6 +1,7 @@
 package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
@@ -64,6 +65,19 @@ final class LinkUpgradeIT {
             links.run("promote", "main", "--topics", "*");
 
             assertEquals("\"two\"\n\"three\"\n", standby.run("consume", "orders", "--queue", "mailer", "--decode"));
+        }
+    }
+
+    @Test
+    void aPrimaryOlderThanTheLatestReleaseIsRejected() throws Exception {
+        try (TestCluster primary = cluster("primary", Release.FORMAT_6.image());
+                TestCluster standby = cluster("standby", Image.built())) {
+            Release.awaitLevel(primary, Release.FORMAT_6.level);
+
+            new LinkCommands(standby)
+                    .fails("too old for a link", "create", "main", "--from", KafkaCluster.bootstrap(primary));
+
+            assertFalse(standby.run("links", "list").contains("main"));
         }
     }
 

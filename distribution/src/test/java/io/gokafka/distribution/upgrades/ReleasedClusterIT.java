@@ -2,6 +2,7 @@ package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.BrokerNode;
@@ -32,6 +33,8 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 /** This version opens the three-broker data of every release, after all brokers were killed and with node3 lagging behind. */
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedClusterIT {
+    private static final String TOO_OLD = "is too old for a rolling upgrade to this version. Stop all brokers";
+
     @TempDir
     private Path folder;
 
@@ -83,8 +86,30 @@ class ReleasedClusterIT {
             List<BrokerNode> survivors = cluster.nodes().subList(0, 2);
             for (BrokerNode node : survivors) {
                 startAndAwaitPorts(node);
+                Await.until(node::logText, Kafka.TIMEOUT, () -> node.logText().contains("Started broker"));
             }
-            awaitThirdHoldsLevel(cluster, sample);
+            // A killed release can leave a tail that looks like lost writes, and node3 might have had the only other
+            // copy.
+            boolean isInDoubt =
+                    survivors.stream().anyMatch(node -> node.logText().contains("Discarding "));
+            if (isInDoubt) {
+                for (BrokerNode node : survivors) {
+                    node.kill();
+                    node.start("--set", "metadata-accept-loss=true");
+                }
+            }
+            // Two of three brokers must not raise the level, because the third may return with its old version.
+            if (sample.release != Release.LATEST) {
+                awaitGate(cluster, "node3 is not responding");
+            }
+            Await.until(
+                    () -> "node3 blocks a raise: " + cluster.attempt("brokers", "raise-level"),
+                    Kafka.TIMEOUT,
+                    () -> cluster.attempt("brokers", "raise-level").err().contains("node3 is not responding"));
+            assertTrue(cluster.run("brokers", "list").contains("node3"));
+            if (isInDoubt) {
+                recoverAllTopics(cluster);
+            }
 
             cluster.run("brokers", "remove", "node3", "--timeout", "150s");
 
@@ -104,38 +129,69 @@ class ReleasedClusterIT {
             BrokerNode old = cluster.node(2);
             old.use(released);
             startAndAwaitPorts(old, stored.releasedFlags());
-            for (BrokerNode node : cluster.nodes().subList(0, 2)) {
-                Map<Path, Integer> before = contents(node.data());
-                node.start();
-                Await.until(
-                        () -> node.id() + " exits:\n" + node.logText(), TestCluster.TIMEOUT, () -> !node.isRunning());
+            // It has no majority yet.
+            assertExitsUntouched(cluster.node(0), "broker 'node3' at " + old.grpc() + " " + TOO_OLD);
 
-                assertEquals(1, node.exitCode().orElseThrow(), node::logText);
-                assertTrue(node.lastOutput().contains("node3"), node::logText);
-                assertTrue(node.lastOutput().contains("stop all brokers"), node::logText);
-                assertEquals(before, contents(node.data()));
+            // This is an attempt at a rolling upgrade.
+            List<BrokerNode> others = cluster.nodes().subList(0, 2);
+            for (BrokerNode node : others) {
+                node.use(released);
+                node.start(stored.releasedFlags());
             }
+            cluster.nodes().forEach(cluster::awaitReady);
+            cluster.node(1).stop();
+            cluster.node(1).use(Image.built());
+            assertExitsUntouched(cluster.node(1), TOO_OLD);
 
+            // Brokers that start while it is down cannot refuse, so they wait.
+            cluster.node(0).stop();
             old.stop();
-            old.use(Image.built());
-            for (BrokerNode node : cluster.nodes()) {
+            for (BrokerNode node : others) {
+                node.use(Image.built());
                 node.start();
             }
+            awaitGate(cluster, "node3 is not responding");
+            old.start(stored.releasedFlags());
+            awaitGate(cluster, "node3 is too old for a rolling upgrade");
+
+            old.kill();
+            old.use(Image.built());
+            old.start();
             stored.awaitUpgrade(cluster.nodes());
             stored.check();
+
+            old.stop();
+            old.use(released);
+            assertExitsUntouched(old, "version of gokafka", stored.releasedFlags());
         }
     }
 
-    /** Two of three brokers must not raise the level, because the third may return with its old version. */
-    private static void awaitThirdHoldsLevel(TestCluster cluster, ClusterSample sample) {
-        Await.until(
-                () -> "the missing broker blocks a raise: " + cluster.attempt("brokers", "raise-level"),
-                Kafka.TIMEOUT,
-                () -> cluster.attempt("brokers", "raise-level").err().contains("node3 is not responding"));
-        assertTrue(cluster.run("brokers", "list").contains("node3"));
-        if (sample.release != Release.LATEST) {
-            assertFalse(cluster.node(0).isReady());
-            assertFalse(cluster.node(1).isReady());
+    private static void recoverAllTopics(TestCluster cluster) {
+        for (String row :
+                cluster.run("topics", "list", "--internal").lines().skip(1).toList()) {
+            cluster.run("topics", "recover", row.split(" ")[0], "--accept-loss");
+        }
+    }
+
+    private static void assertExitsUntouched(BrokerNode node, String why, String... flags) throws IOException {
+        Map<Path, Integer> before = contents(node.data());
+        node.start(flags);
+        Await.until(() -> node.id() + " exits:\n" + node.logText(), TestCluster.TIMEOUT, () -> !node.isRunning());
+        assertNotEquals(0, node.exitCode().orElseThrow(), node::logText);
+        assertTrue(node.lastOutput().contains(why), node::logText);
+        assertEquals(before, contents(node.data()));
+    }
+
+    /** Waits until node1 and node2 serve no clients for this reason. */
+    private static void awaitGate(TestCluster cluster, String why) {
+        for (BrokerNode node : cluster.nodes().subList(0, 2)) {
+            Await.until(
+                    () -> node.id() + " logs that " + why + ":\n" + node.logText(),
+                    Kafka.TIMEOUT,
+                    () -> node.logText()
+                            .lines()
+                            .anyMatch(line -> line.contains("Not serving clients") && line.contains(why)));
+            assertFalse(node.isReady());
         }
     }
 

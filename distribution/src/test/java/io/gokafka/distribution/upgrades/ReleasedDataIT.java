@@ -1,6 +1,7 @@
 package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.Feature;
@@ -94,7 +95,7 @@ class ReleasedDataIT {
         }
         try (SampleFolder brokers = new SampleFolder(folder, release, storage, consensus)) {
             brokers.unpack(archive);
-            start(brokers.cluster, storage);
+            brokers.cluster.awaitReady(start(brokers.cluster, storage));
             brokers.startSource();
             brokers.awaitNewestLevel();
             brokers.data("killed").check();
@@ -121,12 +122,37 @@ class ReleasedDataIT {
         }
     }
 
-    private static void start(TestCluster cluster, String storage, String... flags) throws Exception {
-        BrokerNode node = cluster.add(Stream.concat(Stream.of("storage=" + storage), SampleFolder.NO_EXPIRY.stream())
-                .toArray(String[]::new));
+    private static BrokerNode start(TestCluster cluster, String storage, String... flags) throws Exception {
+        BrokerNode node = cluster.add(
+                Stream.concat(Stream.of("storage=" + storage), Stream.of(SampleFolder.noExpiry(Release.LATEST)))
+                        .toArray(String[]::new));
         cluster.allowLogins(keys.resolve("secure"));
         node.start(flags);
-        cluster.awaitReady(node);
+        return node;
+    }
+
+    @Test
+    @Tag("long")
+    void olderDataWithAHeldLevelWaitsForTheOperator() throws Exception {
+        try (SampleFolder brokers = new SampleFolder(folder, Release.FORMAT_2, "file", "jgroups")) {
+            TestCluster cluster = brokers.cluster;
+            brokers.unpack(Release.FORMAT_2.archive("file", "jgroups"));
+            BrokerNode node = start(cluster, "file", "--set", "hold-feature-level=true");
+            Await.until(
+                    node::logText,
+                    Kafka.TIMEOUT,
+                    () -> node.logText().contains("is set on node1. Run 'gokafka brokers raise-level'"));
+            assertFalse(node.isReady());
+
+            cluster.run("brokers", "raise-level", "" + Release.LATEST.level);
+            cluster.awaitReady(node);
+            brokers.data("stopped").check();
+
+            node.stop();
+            node.use(Release.LATEST.image());
+            cluster.startAll();
+            brokers.data("killed").check();
+        }
     }
 
     @Test
@@ -134,7 +160,7 @@ class ReleasedDataIT {
         try (SampleFolder brokers = new SampleFolder(folder, Release.LATEST, "file", "jgroups")) {
             TestCluster cluster = brokers.cluster;
             brokers.unpack(Release.LATEST.archive("file", "jgroups"));
-            start(cluster, "file", "--set", "hold-feature-level=true");
+            cluster.awaitReady(start(cluster, "file", "--set", "hold-feature-level=true"));
             int held = Release.LATEST.level;
             int newest = FeatureLevel.NEWEST.number();
             Await.until(

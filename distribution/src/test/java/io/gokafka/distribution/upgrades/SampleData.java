@@ -52,7 +52,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 record SampleData(TestCluster cluster, String name, int level, Optional<TestCluster> source) {
     private static final String PASSWORD = "password of a sample";
-    private static final int TRANSACTIONS = 4;
+    static final int TRANSACTIONS = 4;
     static final int USERS = 5;
     static final int LINKS = 9;
     private static final int SCHEMAS = 10;

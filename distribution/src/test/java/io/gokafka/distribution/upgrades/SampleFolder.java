@@ -18,10 +18,6 @@ final class SampleFolder implements AutoCloseable {
     /** With {@code -Dgokafka.release=true}, the released version first records each archive that is missing. */
     static final boolean IS_RECORDING = Boolean.getBoolean("gokafka.release");
 
-    /** The samples get older with each run, and nothing in them may expire. */
-    static final List<String> NO_EXPIRY =
-            List.of("retention-time=none", "offsets-retention=3650d", "transactional-id-expiration=3650d");
-
     /** The caller adds its brokers. */
     final TestCluster cluster;
 
@@ -41,6 +37,15 @@ final class SampleFolder implements AutoCloseable {
                 ? Optional.of(
                         new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + sourceStorage))
                 : Optional.empty();
+    }
+
+    /** The samples get older with each run, and nothing in them may expire. The release accepts these settings too. */
+    static String[] noExpiry(Release release) {
+        List<String> settings = new ArrayList<>(List.of("retention-time=none", "offsets-retention=3650d"));
+        if (release.level >= SampleData.TRANSACTIONS) {
+            settings.add("transactional-id-expiration=3650d");
+        }
+        return settings.toArray(String[]::new);
     }
 
     SampleData data(String name) {
@@ -87,7 +92,7 @@ final class SampleFolder implements AutoCloseable {
     /** Starts this version on the unpacked source, if the sample has one. */
     void startSource() throws Exception {
         if (source.isPresent()) {
-            source.get().add(NO_EXPIRY.toArray(String[]::new));
+            source.get().add(noExpiry(release));
             source.get().startAll();
         }
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -49,7 +51,7 @@ final class StoredCluster implements AutoCloseable {
         if (SampleFolder.IS_RECORDING && !Files.exists(sample.archive())) {
             record(sample, root.resolve("recorded"));
         }
-        StoredCluster stored = new StoredCluster(sample, root, SampleFolder.NO_EXPIRY.toArray(String[]::new));
+        StoredCluster stored = new StoredCluster(sample, root, SampleFolder.noExpiry(sample.release));
         try {
             stored.folder.unpack(sample.archive());
             if (sample.release.level >= SampleData.USERS) {
@@ -100,8 +102,13 @@ final class StoredCluster implements AutoCloseable {
     /** Makes node3 lead the partitions in which it lagged, so that the check reads its own copy. */
     void checkLaggingCopy() {
         try (Admin admin = Kafka.of(cluster()).admin()) {
+            // Node IDs follow the order in which the brokers joined.
+            List<Integer> lastFirst = Kafka.get(admin.describeCluster().nodes()).stream()
+                    .sorted(Comparator.comparingInt(Node::port).reversed())
+                    .map(Node::id)
+                    .toList();
+            var order = Optional.of(new NewPartitionReassignment(lastFirst));
             for (TopicPartition partition : SampleLag.partitions()) {
-                var order = Optional.of(new NewPartitionReassignment(List.of(3, 1, 2)));
                 Kafka.get(admin.alterPartitionReassignments(Map.of(partition, order))
                         .all());
                 Await.until("node3 leads " + partition, Kafka.TIMEOUT, () -> {
