@@ -41,6 +41,8 @@
     <module>modules/http</module>
     <module>modules/kernel</module>
     <module>modules/coordinator</module>
+    <module>modules/admin</module>
+    <module>modules/registry-client</module>
     <module>modules/features</module>
     <module>modules/broker</module>
     <module>modules/launcher</module>
@@ -397,6 +399,16 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-coordinator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-registry-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

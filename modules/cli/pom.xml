@@ -39,6 +39,14 @@
       <artifactId>gokafka-launcher</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-registry-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jcommander</groupId>
       <artifactId>jcommander</artifactId>
     </dependency>

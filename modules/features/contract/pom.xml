@@ -9,12 +9,5 @@
   </parent>
 
   <artifactId>gokafka-feature-contract</artifactId>
-  <name>gokafka: what features share</name>
-
-  <dependencies>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-  </dependencies>
+  <name>gokafka: contracts between features</name>
 </project>

@@ -26,6 +26,10 @@
       <artifactId>gokafka-feature-contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-feature-transaction</artifactId>
       <scope>test</scope>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-registry-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-feature-transaction</artifactId>
       <scope>test</scope>
     </dependency>

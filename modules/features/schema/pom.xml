@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-registry-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-schema-formats</artifactId>
       <scope>test</scope>
     </dependency>

@@ -11,10 +11,9 @@ module io.gokafka.cli {
     requires io.gokafka.common;
     requires io.gokafka.broker;
     requires io.gokafka.client;
-    requires io.gokafka
-            .feature
-            .contract; // operations shared with the console, and the client for other schema registries
     requires io.gokafka.launcher;
+    requires io.gokafka.admin;
+    requires io.gokafka.registry.client;
     requires jcommander;
     requires org.snakeyaml.engine;
     requires static org.jspecify;

@@ -2,6 +2,7 @@
 module io.gokafka.feature.links {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;
+    requires io.gokafka.registry.client;
     requires static org.jspecify;
 
     provides io.gokafka.broker.metadata.MetadataPart with

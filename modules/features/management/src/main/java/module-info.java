@@ -3,6 +3,7 @@ module io.gokafka.feature.management {
     requires io.gokafka.console;
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;
+    requires io.gokafka.admin;
     requires java.logging;
     requires java.management;
     requires static org.jspecify;

@@ -2,6 +2,7 @@
 module io.gokafka.feature.schema {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;
+    requires io.gokafka.registry.client;
     requires static org.jspecify;
 
     // Gson reads the components of records.

@@ -74,7 +74,7 @@ final class LinkPoliciesTest {
     }
 
     @Test
-    void aPromotionCountsTheRecordsThatTheSourceDelays() {
+    void aPromotionCountsUpToTheHighestKnownSourceEnd() {
         CopyStatus status = new CopyStatus(
                 ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(13), false, 0, "", OptionalLong.empty());
         Copy behind = new Copy(copy(false).record(), 1, List.of(status));

@@ -11,7 +11,6 @@ import io.gokafka.api.request.DescribeBrokerConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.dynamic.BrokerConfigs;
-import io.gokafka.broker.topic.TopicSetting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,8 +111,6 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
             BinaryOperator<String> described) {
         return changes.stream()
                 .map(change -> {
-                    // Brokers of earlier versions take such a value for minutes.
-                    change.value().ifPresent(value -> TopicSetting.refuseAmbiguous(change.name(), value));
                     Optional<DescribeConfig.Entry> entry = entries.stream()
                             .filter(each -> each.name().equals(change.name()))
                             .findFirst();

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.gokafka</groupId>
+    <artifactId>gokafka</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>gokafka-admin</artifactId>
+  <name>gokafka: operations shared by the CLI and the console</name>
+
+  <properties>
+    <!-- The exported packages are not a public API. -->
+    <lint.module>,-exports,-missing-explicit-ctor</lint.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kernel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
+  </dependencies>
+</project>
