@@ -16,7 +16,7 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
  * Reads an access key from a file on every request, so that a rotated key takes effect immediately. Error messages never quote the file.
  */
 record CredentialsFile(Path file) implements AwsCredentialsProvider {
-    private static final Pattern LINE = Pattern.compile("(?im)^[\\h\uFEFF]*(aws_\\w+)\\h*=\\h*[\"']?([!-~&&[^\"']]+)");
+    private static final Pattern LINE = Pattern.compile("(?im)^\\h*(aws_\\w+)\\h*=\\h*[\"']?([!-~&&[^\"']]+)");
 
     @Override
     public AwsCredentials resolveCredentials() {

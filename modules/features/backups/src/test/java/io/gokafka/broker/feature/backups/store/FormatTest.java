@@ -45,12 +45,22 @@ final class FormatTest {
 
     @Test
     void formatTwoIsReadableWithItsTieredObjects() {
-        String bytes = "474b425000000019f21905bd0424312d3230323631323330543034353030305a02020406080000004b88cc82e602631e02027448" + "30303030303030302d303030302d303030312d303030302d3030303030303030303030320600020012020006020406080a0c0e100002060c0e03480a8080808020000000";
+        String bytes =
+                "474b425000000019f21905bd0424312d3230323631323330543034353030305a02020406080000004b88cc82e602631e02027448"
+                        + "30303030303030302d303030302d303030312d303030302d3030303030303030303030320600020012020006020406080a0c0e100002060c0e03480a8080808020000000";
         LogObject tiered = LogObject.of(LOG, new TieredObject(0, 3, 1, 2, 3, 4, 5, 6, 7, 8, 0));
         Point.Log log = new Point.Log(0, 9, List.of(tiered), List.of(OBJECT));
-        Point expected = new Point(new Backup("1-20261230T045000Z", 1, 1, 2, 3, 4), "c", 15,
-                List.of(new Point.Topic("t", LOG.topic(), 3, Map.of(), List.of(log))), Map.of(), Map.of(), Map.of());
-        assertEquals(Optional.of(expected), PointCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
+        Point expected = new Point(
+                new Backup("1-20261230T045000Z", 1, 1, 2, 3, 4),
+                "c",
+                15,
+                List.of(new Point.Topic("t", LOG.topic(), 3, Map.of(), List.of(log))),
+                Map.of(),
+                Map.of(),
+                Map.of());
+        assertEquals(
+                Optional.of(expected),
+                PointCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
     }
 
     @Test
