@@ -17,6 +17,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableState;
 import io.gokafka.broker.transfer.StateLayout;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +107,7 @@ final class BackupRun {
 
     private Pinned pinWhileMovesPause(boolean mayBePartial) throws InterruptedException {
         MovePause pause = MovePause.begin(cluster);
-        long began = System.nanoTime();
+        Deadline deadline = Deadline.in(SETTLE_TIMEOUT);
         try {
             while (true) {
                 try {
@@ -115,7 +116,7 @@ final class BackupRun {
                     boolean maySettle = ClusterCaller.NOT_DONE.contains(e.code())
                             && !outages.awaitsFailover()
                             && parts.leadsIn(term);
-                    if (!maySettle || System.nanoTime() - began > SETTLE_TIMEOUT.toNanos()) {
+                    if (!maySettle || deadline.passed()) {
                         throw e;
                     }
                 }

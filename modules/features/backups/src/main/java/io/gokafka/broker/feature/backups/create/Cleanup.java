@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.backups.store.NeededObjects;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.feature.backups.store.Uploaded;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class Cleanup {
     private volatile long term;
     private volatile long leadsSince;
     private volatile Optional<Problem> refusal = Optional.empty();
-    private long nextSweep = System.nanoTime();
+    private Deadline nextSweep = Deadline.in(Duration.ZERO);
 
     Cleanup(BackupParts parts, BackupSchedule schedule) {
         this.parts = parts;
@@ -78,7 +79,7 @@ final class Cleanup {
     /** Runs a cleanup if one is due, and logs any failure. {@code kept} holds the IDs of backups that must not expire. */
     void run(long ownTerm, Set<String> kept) throws InterruptedException {
         long interval = Math.min(schedule.retention().toNanos() / SWEEPS_IN_A_RETENTION, MAX_SWEEP_INTERVAL.toNanos());
-        if (System.nanoTime() - nextSweep < 0 || System.nanoTime() - leadsSince < Math.min(interval, GRACE.toNanos())) {
+        if (!nextSweep.passed() || System.nanoTime() - leadsSince < Math.min(interval, GRACE.toNanos())) {
             return;
         }
         Archive archive = parts.archives().own();
@@ -89,7 +90,7 @@ final class Cleanup {
         } catch (RequestException | ObjectStoreException e) {
             LOG.log(Level.WARNING, "Failed to clean up objects from deleted backups, will retry: {0}", e.getMessage());
         }
-        nextSweep = System.nanoTime() + interval;
+        nextSweep = Deadline.in(Duration.ofNanos(interval));
         try {
             expire(archive, ownTerm, kept);
             refusal = Optional.empty();

@@ -15,6 +15,7 @@ import io.gokafka.broker.partition.LogPin;
 import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.time.Deadline;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public final class PinnedLogs {
         final Map<PartitionKey, LogPin> pins = new LinkedHashMap<>();
         final Set<PartitionKey> continued = ConcurrentHashMap.newKeySet();
         final Map<PartitionKey, Long> ends = new ConcurrentHashMap<>();
-        volatile long usedAt = System.nanoTime();
+        volatile Deadline lease = Deadline.in(LEASE);
 
         Attempt(UUID id) {
             this.id = id;
@@ -121,9 +122,8 @@ public final class PinnedLogs {
                 .map(TopicLog::tier)
                 .toList();
         tiers.forEach(PartitionTier::wantUpload);
-        long began = System.nanoTime();
-        while (tiers.stream().anyMatch(PartitionTier::isUploadWanted)
-                && System.nanoTime() - began < TIERING_WAIT.toNanos()) {
+        Deadline deadline = Deadline.in(TIERING_WAIT);
+        while (tiers.stream().anyMatch(PartitionTier::isUploadWanted) && !deadline.passed()) {
             Thread.sleep(TIERING_WAIT.dividedBy(200));
         }
     }
@@ -148,7 +148,7 @@ public final class PinnedLogs {
     private void proveLeadership(Attempt attempt) throws InterruptedException {
         Map<LogPin, CompletableFuture<Void>> proofs = new LinkedHashMap<>();
         attempt.pins.values().forEach(pin -> proofs.put(pin, pin.proveLeadership()));
-        long began = System.nanoTime();
+        Deadline deadline = Deadline.in(NEW_TERM_WAIT);
         while (true) {
             try {
                 var _ = cluster.await(
@@ -157,8 +157,7 @@ public final class PinnedLogs {
                         PROOF_TIMEOUT);
                 return;
             } catch (RequestException e) {
-                if (System.nanoTime() - began > NEW_TERM_WAIT.toNanos()
-                        || !proofs.keySet().stream().allMatch(LogPin::isStillLed)) {
+                if (deadline.passed() || !proofs.keySet().stream().allMatch(LogPin::isStillLed)) {
                     throw e;
                 }
             }
@@ -230,7 +229,7 @@ public final class PinnedLogs {
                     ErrorCode.UNAVAILABLE,
                     "broker " + cluster.kernel().self() + " no longer has the logs pinned for this backup");
         }
-        attempt.usedAt = System.nanoTime();
+        attempt.lease = Deadline.in(LEASE);
         return attempt;
     }
 
@@ -241,7 +240,7 @@ public final class PinnedLogs {
 
     /** Releases abandoned pins. */
     public void expire() {
-        releaseIf(attempt -> System.nanoTime() - attempt.usedAt > LEASE.toNanos());
+        releaseIf(attempt -> attempt.lease.passed());
     }
 
     private void releaseIf(Predicate<Attempt> isOver) {

@@ -6,6 +6,7 @@ import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -34,7 +35,7 @@ final class Scrubber {
     private final long term;
     private final ScrubCursor cursor;
     private SoftReference<@Nullable Map<PartitionKey, Point.Log>> newest = new SoftReference<>(null);
-    private long nextStep = System.nanoTime() + FIRST_STEP.toNanos();
+    private Deadline nextStep = Deadline.in(FIRST_STEP);
     private volatile boolean hasFoundDamage;
 
     Scrubber(BackupParts parts, long term) {
@@ -63,7 +64,7 @@ final class Scrubber {
 
     /** Takes a step if one is due. */
     void pass() throws InterruptedException {
-        if (System.nanoTime() - nextStep < 0) {
+        if (!nextStep.passed()) {
             return;
         }
         try {
@@ -88,7 +89,7 @@ final class Scrubber {
             } finally {
                 note(damaged);
             }
-            nextStep = System.nanoTime() + ScrubCursor.interval(logs).toNanos();
+            nextStep = Deadline.in(ScrubCursor.interval(logs));
         } catch (RequestException | ObjectStoreException e) {
             postpone(e);
         }
@@ -96,7 +97,7 @@ final class Scrubber {
 
     private void postpone(RuntimeException failure) {
         LOG.log(Level.INFO, "Failed to scrub the newest backup, will retry: {0}", failure.getMessage());
-        nextStep = System.nanoTime() + AFTER_FAILURE.toNanos();
+        nextStep = Deadline.in(AFTER_FAILURE);
     }
 
     private void note(List<LogObject> damaged) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.Unfinished;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ final class StoredLogs {
     private final AtomicLong uploadedBytes = new AtomicLong();
     private final ReentrantLock noting = new ReentrantLock();
     private long notedBytes;
-    private long nextNote = System.nanoTime();
+    private Deadline nextNote = Deadline.in(Duration.ZERO);
 
     StoredLogs(Archive archive, Unfinished earlier) {
         this.archive = archive;
@@ -94,9 +95,9 @@ final class StoredLogs {
         }
         try {
             if (all - notedBytes >= BYTES_BETWEEN_NOTES + BYTES_BETWEEN_NOTES_FOR_A_LOG * logs.size()
-                    && System.nanoTime() - nextNote >= 0) {
+                    && nextNote.passed()) {
                 notedBytes = all;
-                nextNote = System.nanoTime() + NOTE_PAUSE.toNanos();
+                nextNote = Deadline.in(NOTE_PAUSE);
                 archive.note(now());
             }
         } catch (ObjectStoreException e) {

@@ -7,6 +7,7 @@ import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.Tiering;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,7 +29,7 @@ public final class TopicCatalog {
     private final BackupParts parts;
     private List<Point.Topic> written = List.of();
     private long seenIndex = -1;
-    private long nextWrite = System.nanoTime();
+    private Deadline nextWrite = Deadline.in(Duration.ZERO);
 
     /** Does not access the store. */
     public TopicCatalog(BackupParts parts) {
@@ -38,15 +39,15 @@ public final class TopicCatalog {
     /** Writes the catalog if the topics have changed. */
     public void pass() throws InterruptedException {
         long index = parts.cluster().kernel().metadata().latest().index();
-        boolean isDue = System.nanoTime() - nextWrite >= 0;
+        boolean isDue = nextWrite.passed();
         if (!parts.cluster().leads()) {
-            nextWrite = System.nanoTime(); // another leader may write meanwhile
+            nextWrite = Deadline.in(Duration.ZERO); // another leader may write meanwhile
         } else if (isDue || index != seenIndex) {
             seenIndex = index;
             ClusterImage image = parts.cluster().image();
             List<Point.Topic> topics = tieredIn(image);
             if (isDue || !topics.equals(written)) {
-                nextWrite = System.nanoTime() + (write(image, topics) ? RENEWAL : AFTER_FAILURE).toNanos();
+                nextWrite = Deadline.in(write(image, topics) ? RENEWAL : AFTER_FAILURE);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.FindObject;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class Probe {
     /** The brokers that saw the last probe and have been reachable since. */
     private final Set<BrokerId> witnesses = new ConcurrentSkipListSet<>();
 
-    private volatile long trustedUntil = System.nanoTime();
+    private volatile Deadline trustedUntil = Deadline.in(Duration.ZERO);
     private volatile Optional<String> problem = Optional.empty();
 
     private volatile boolean isUnshared;
@@ -54,7 +55,7 @@ final class Probe {
 
     /** Like {@link #run}, but skipped if a recent probe succeeded. */
     void runIfOld() throws InterruptedException {
-        if (problem.isPresent() || System.nanoTime() - trustedUntil >= 0) {
+        if (problem.isPresent() || trustedUntil.passed()) {
             run();
         }
     }
@@ -71,7 +72,7 @@ final class Probe {
                     reader.cluster(), question, reader.archives().own().url()));
             isUnshared = false;
             problem = Optional.empty();
-            trustedUntil = System.nanoTime() + TRUSTED.toNanos();
+            trustedUntil = Deadline.in(TRUSTED);
         } catch (ObjectStoreException e) {
             if (!e.mayPass()) {
                 isUnshared |= isWritten;

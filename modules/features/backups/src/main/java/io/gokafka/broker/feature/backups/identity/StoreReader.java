@@ -10,6 +10,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.topic.Tiering;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -53,11 +54,11 @@ record StoreReader(ClusterCaller cluster, Archives archives) {
      * cluster has used a store.
      */
     Finding readAfterStart() throws InterruptedException {
-        long begun = System.nanoTime();
+        Deadline deadline = Deadline.in(START_WAIT);
         while (!cluster.image().topics().values().stream()
                 .filter(topic -> Tiering.isOnIn(topic.configs()))
                 .allMatch(this::hasStarted)) {
-            if (System.nanoTime() - begun > START_WAIT.toNanos()) {
+            if (deadline.passed()) {
                 throw ObjectStoreException.unavailable(
                         "cannot claim an empty object store until all tiered partitions have a leader");
             }

@@ -12,6 +12,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.state.CopyHistory;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class LogRestores {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
 
-    private record Failed(Problem problem, long retryAt) {}
+    private record Failed(Problem problem, Deadline retryAt) {}
 
     /** A partition being restored, with its topic's ID in the backup. */
     private record Led(PartitionKey key, TopicLog partition, UUID storedTopic) {}
@@ -80,7 +81,7 @@ public final class LogRestores {
         Failed last = failed.get(led.key());
         return led.partition().copy().isReadOnly()
                 && !working.containsKey(led.key())
-                && (last == null || System.nanoTime() - last.retryAt() >= 0);
+                && (last == null || last.retryAt().passed());
     }
 
     private List<Led> led(ClusterImage image, UUID restore) {
@@ -118,9 +119,7 @@ public final class LogRestores {
             Problem problem = Problem.of(e, cluster.kernel().failures());
             failed.put(
                     led.key(),
-                    new Failed(
-                            problem,
-                            System.nanoTime() + (problem.needsOperator() ? AFTER_REFUSAL : AFTER_FAILURE).toNanos()));
+                    new Failed(problem, Deadline.in(problem.needsOperator() ? AFTER_REFUSAL : AFTER_FAILURE)));
         } catch (InterruptedException _) {
             // The broker is shutting down.
         } finally {

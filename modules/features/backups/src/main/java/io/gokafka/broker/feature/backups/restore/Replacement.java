@@ -16,6 +16,7 @@ import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +45,7 @@ final class Replacement {
     private final BackupParts parts;
     private final ClusterCaller cluster;
     private final RestorePlan plan;
-    private long nextBackup = System.nanoTime();
+    private Deadline nextBackup = Deadline.in(Duration.ZERO);
 
     /** Doubles after each backup, because each one may add a manifest to the store. */
     private Duration pause = Duration.ofSeconds(5);
@@ -162,10 +163,10 @@ final class Replacement {
 
     /** Returns what the restore is waiting for. */
     private RequestException askForBackup(ClusterImage.Topic topic, BackupsSet made) throws InterruptedException {
-        if (System.nanoTime() - nextBackup >= 0) {
+        if (nextBackup.passed()) {
             cluster.change(
                     image -> List.of(BackupSchedule.asked(BackupsImage.of(image).made(), false)));
-            nextBackup = System.nanoTime() + pause.toNanos();
+            nextBackup = Deadline.in(pause);
             pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
             return saving(topic);
         }

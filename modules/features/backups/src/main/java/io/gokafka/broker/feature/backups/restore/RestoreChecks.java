@@ -32,6 +32,7 @@ import io.gokafka.broker.metadata.decision.DeletionGuards;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.topic.Tiering;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -145,13 +146,13 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
     /** Otherwise the other replaced topics would be unavailable for as long as this one has no leader. */
     private void requireLeaders(ClusterImage.Topic topic) throws InterruptedException {
         ClusterDirectory directory = cluster().kernel().directory();
-        long deadline = System.nanoTime() + ELECTION_TIME.toNanos();
+        Deadline deadline = Deadline.in(ELECTION_TIME);
         for (int number = 0; number < topic.partitionCount(); number++) {
             while (directory
                     .leader(topic.name(), number)
                     .filter(directory::isReachable)
                     .isEmpty()) {
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.passed()) {
                     throw invalid(
                             "existing partition " + topic.name() + "-" + number
                                     + " has no leader, so --replace cannot back up its records: start its brokers, or delete the topic");
@@ -200,13 +201,13 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
     }
 
     private void checkObjects(RestorePlan plan, Archive archive, Notes notes) throws InterruptedException {
-        long deadline = System.nanoTime() + SEARCH_TIME.toNanos();
+        Deadline deadline = Deadline.in(SEARCH_TIME);
         Map<Point.Topic, List<LogObject>> missing = Collections.synchronizedMap(new IdentityHashMap<>());
         Parallel.forEach(plan.topics(), Limits.SMALL_CALLS, topic -> {
             long objects = topic.logs().stream()
                     .mapToLong(log -> LogObject.countOf(log.objects()))
                     .sum();
-            if (objects > MAX_SEARCHED_OBJECTS || System.nanoTime() - deadline > 0) {
+            if (objects > MAX_SEARCHED_OBJECTS || deadline.passed()) {
                 notes.add("Topics not checked for missing objects because time ran out", plan.nameOf(topic));
             } else {
                 missing.put(topic, archive.tree().missing(topic));

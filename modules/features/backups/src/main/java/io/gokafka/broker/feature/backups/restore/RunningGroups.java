@@ -15,6 +15,7 @@ import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class RunningGroups {
     private final ClusterCaller cluster;
     private final RestorePlan plan;
     private final Map<String, Running> groups = new ConcurrentSkipListMap<>();
-    private volatile long deadline;
+    private volatile Deadline deadline = Deadline.in(Duration.ZERO);
     private volatile boolean hasLooked;
 
     RunningGroups(ClusterCaller cluster, RestorePlan plan) {
@@ -117,12 +118,12 @@ final class RunningGroups {
 
     /** Call once the import has finished. */
     void beginWait() {
-        deadline = System.nanoTime() + REJOIN_TIMEOUT.toNanos();
+        deadline = Deadline.in(REJOIN_TIMEOUT);
     }
 
     boolean haveGivenUpPositions() throws InterruptedException {
         for (Map.Entry<String, Running> group : groups.entrySet()) {
-            if (System.nanoTime() - deadline < 0 && !group.getValue().hasGivenUp(membersOf(group.getKey()))) {
+            if (!deadline.passed() && !group.getValue().hasGivenUp(membersOf(group.getKey()))) {
                 return false;
             }
         }

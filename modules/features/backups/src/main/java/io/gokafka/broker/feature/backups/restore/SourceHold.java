@@ -5,7 +5,9 @@ import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.broker.feature.backups.create.BackupParts;
 import io.gokafka.broker.feature.backups.store.Holds;
 import io.gokafka.broker.feature.backups.store.Uploaded;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 
 /**
  * The {@link Holds hold} of one restore. A restore must work with read-only credentials, so a rejected write is only logged. Not
@@ -16,7 +18,7 @@ final class SourceHold {
 
     private final BackupParts parts;
     private final RestoreBackup request;
-    private long nextRenewal = System.nanoTime();
+    private Deadline nextRenewal = Deadline.in(Duration.ZERO);
 
     SourceHold(BackupParts parts, RestoreBackup request) {
         this.parts = parts;
@@ -25,7 +27,7 @@ final class SourceHold {
 
     /** Renews the hold if it is due. */
     void renew() throws InterruptedException {
-        if (System.nanoTime() - nextRenewal < 0) {
+        if (!nextRenewal.passed()) {
             return;
         }
         try {
@@ -37,7 +39,7 @@ final class SourceHold {
                     request.backup(),
                     e.getMessage());
         }
-        nextRenewal = System.nanoTime() + Holds.RENEWAL.toNanos();
+        nextRenewal = Deadline.in(Holds.RENEWAL);
     }
 
     void release() throws InterruptedException {

@@ -17,6 +17,7 @@ import io.gokafka.broker.tier.AbortedRange;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.tier.TieredReads;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -197,7 +198,7 @@ public final class CachedReads implements TieredReads {
     }
 
     private <T> Lease<T> await(Part<T> part) {
-        long deadline = System.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(DOWNLOAD_TIMEOUT);
         Semaphore woken = new Semaphore(0);
         Runnable wake = woken::release;
         try {
@@ -206,7 +207,7 @@ public final class CachedReads implements TieredReads {
                 if (lease.isPresent()) {
                     return lease.get();
                 }
-            } while (woken.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+            } while (woken.tryAcquire(deadline.remainingNanos(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

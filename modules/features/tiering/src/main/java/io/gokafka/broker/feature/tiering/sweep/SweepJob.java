@@ -8,6 +8,7 @@ import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.topic.Tiering;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.UUID;
@@ -38,10 +39,10 @@ public final class SweepJob {
     private final Duration interval;
     private final ReentrantLock lock = new ReentrantLock(true);
     private long term = -1;
-    private volatile long nextSweep;
+    private volatile Deadline nextSweep = Deadline.in(Duration.ZERO);
     private volatile int heldPartitions;
     private volatile Losses losses = new Losses();
-    private long nextRecheck;
+    private Deadline nextRecheck = Deadline.in(Duration.ZERO);
 
     /** Creates the job without starting it. */
     public SweepJob(ClusterCaller cluster, TierStore store, Problems problems, Duration interval) {
@@ -70,14 +71,14 @@ public final class SweepJob {
         if (now != term) {
             term = now;
             losses = new Losses();
-            nextRecheck = System.nanoTime();
-            nextSweep = System.nanoTime() + Math.min(interval.toNanos(), FIRST_PAUSE.toNanos());
+            nextRecheck = Deadline.in(Duration.ZERO);
+            nextSweep = Deadline.in(Duration.ofNanos(Math.min(interval.toNanos(), FIRST_PAUSE.toNanos())));
         }
         lock.lockInterruptibly();
         try {
-            if (System.nanoTime() - nextSweep >= 0) {
+            if (nextSweep.passed()) {
                 sweep(new Sweep(cluster, store, problems, losses, now));
-            } else if (losses.stopsWork() && System.nanoTime() - nextRecheck >= 0) {
+            } else if (losses.stopsWork() && nextRecheck.passed()) {
                 recheck(new Sweep(cluster, store, problems, losses, now));
             }
         } finally {
@@ -91,8 +92,7 @@ public final class SweepJob {
         } catch (RequestException e) {
             LOG.log(Level.DEBUG, "Skipping the check for missing objects: {0}", e.getMessage());
         }
-        nextRecheck = System.nanoTime()
-                + RECHECK.plus(PAUSE_FOR_A_LIST.multipliedBy(sweep.lists())).toNanos();
+        nextRecheck = Deadline.in(RECHECK.plus(PAUSE_FOR_A_LIST.multipliedBy(sweep.lists())));
     }
 
     private void sweep(Sweep sweep) throws InterruptedException {
@@ -115,10 +115,8 @@ public final class SweepJob {
         } catch (RequestException e) {
             LOG.log(Level.DEBUG, "Postponing cleanup of tiered objects: {0}", e.getMessage());
         }
-        nextSweep = System.nanoTime()
-                + Math.max(
-                        interval.toNanos(),
-                        PAUSE_FOR_A_LIST.multipliedBy(sweep.lists()).toNanos());
+        nextSweep = Deadline.in(Duration.ofNanos(Math.max(
+                interval.toNanos(), PAUSE_FOR_A_LIST.multipliedBy(sweep.lists()).toNanos())));
     }
 
     /** The warning, for both the log and the status, that partitions are keeping their unlisted objects after a recovery. */
@@ -134,7 +132,7 @@ public final class SweepJob {
         try {
             ResumeTierDeletion.Result result = new Sweep(cluster, store, problems, losses, cluster.term()).agree();
             heldPartitions = 0;
-            nextSweep = System.nanoTime();
+            nextSweep = Deadline.in(Duration.ZERO);
             return result;
         } finally {
             lock.unlock();

@@ -12,6 +12,7 @@ import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.replica.ReplicaAccess;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class PartitionWork {
     private long freedBelow;
     private boolean hasProblem;
     private Duration pause = Duration.ZERO;
-    private long nextTry = System.nanoTime();
+    private Deadline nextTry = Deadline.in(Duration.ZERO);
 
     PartitionWork(UploadParts parts, TopicLog partition) {
         this.parts = parts;
@@ -60,7 +61,7 @@ final class PartitionWork {
     }
 
     void beginIfDue() {
-        if ((thread != null && thread.isAlive()) || System.nanoTime() - nextTry < 0) {
+        if ((thread != null && thread.isAlive()) || !nextTry.passed()) {
             return;
         }
         List<UploadParts.Step> steps = due();
@@ -120,7 +121,7 @@ final class PartitionWork {
                 }
                 if (failures == steps.size()) {
                     pause = Collections.min(List.of(pause.multipliedBy(2).plus(FIRST_PAUSE), MAX_PAUSE));
-                    nextTry = System.nanoTime() + pause.toNanos();
+                    nextTry = Deadline.in(pause);
                     return;
                 }
                 if (failures == 0) {

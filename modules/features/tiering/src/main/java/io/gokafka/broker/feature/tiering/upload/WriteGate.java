@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.tiering.upload;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.tier.TierChange;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ final class WriteGate {
 
     private final SharedStore store;
     private final ReentrantLock lock = new ReentrantLock();
-    private long validUntil = System.nanoTime();
+    private Deadline validUntil = Deadline.in(Duration.ZERO);
     private @Nullable ObjectStoreException refusal;
 
     WriteGate(SharedStore store) {
@@ -26,7 +27,7 @@ final class WriteGate {
     void pass() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            if (System.nanoTime() - validUntil >= 0) {
+            if (validUntil.passed()) {
                 check();
             }
             if (refusal != null) {
@@ -63,6 +64,6 @@ final class WriteGate {
         } catch (ObjectStoreException e) {
             refusal = e;
         }
-        validUntil = System.nanoTime() + TRUSTED.toNanos();
+        validUntil = Deadline.in(TRUSTED);
     }
 }
