@@ -112,7 +112,7 @@ final class BackupRules {
                         .toList(),
                 all.excludedTopics().stream().filter(who::sees).toList(),
                 all.lacks().stream()
-                        .filter(lack -> lack.topic().isEmpty() || who.sees(lack.topic()))
+                        .filter(omission -> omission.topic().isEmpty() || who.sees(omission.topic()))
                         .toList(),
                 all.nextGroup());
     }

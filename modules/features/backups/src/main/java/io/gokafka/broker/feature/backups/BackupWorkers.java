@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.backups;
 
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupJob;
-import io.gokafka.broker.feature.backups.create.BackupParts;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.create.PinnedLogs;
 import io.gokafka.broker.feature.backups.create.TopicCatalog;
@@ -22,7 +22,7 @@ final class BackupWorkers {
     private static final Duration BLOCKED_RESTORE_CHECK = Duration.ofSeconds(2);
     private static final Duration PIN_CHECK = Duration.ofSeconds(30);
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final BackupJob backups;
     private final RestoreJob restores;
     private final PinnedLogs pins;
@@ -31,7 +31,7 @@ final class BackupWorkers {
     private final Worker backupWorker;
     private final Worker restoreWorker;
 
-    BackupWorkers(BackupParts parts, BackupSettings settings) {
+    BackupWorkers(BackupContext parts, BackupSettings settings) {
         BackupSchedule schedule = settings.schedule();
         this.parts = parts;
         this.backups = new BackupJob(parts, schedule, settings.excludedTopics());

@@ -7,7 +7,7 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.FeatureState;
 import io.gokafka.broker.extension.ObjectStores;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.identity.StoreGuard;
 import io.gokafka.broker.feature.backups.identity.StoreWatch;
@@ -68,7 +68,7 @@ public final class BackupsFeature implements BrokerFeature {
                 schedule.store(),
                 Limits.ofHeap(Runtime.getRuntime().maxMemory()));
         archives.openOwn();
-        BackupParts parts = new BackupParts(
+        BackupContext parts = new BackupContext(
                 cluster, PortableStates.of(context), archives, new StoreGuard(cluster, archives), clock);
         BackupWorkers workers = new BackupWorkers(parts, settings);
         workers.addTo(context);

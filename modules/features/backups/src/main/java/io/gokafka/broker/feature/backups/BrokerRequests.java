@@ -9,7 +9,7 @@ import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.UploadLog;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.identity.Claims;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.request.RequestRouter;
@@ -18,7 +18,7 @@ import io.gokafka.broker.transfer.StateParts;
 import java.time.Duration;
 
 /** Handles the requests that the metadata leader sends during a backup or restore. Thread-safe. */
-record BrokerRequests(BackupParts parts, BackupWorkers workers) {
+record BrokerRequests(BackupContext parts, BackupWorkers workers) {
     private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
 
     void addTo(RequestRouter router) {

@@ -16,7 +16,7 @@ import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.ResumeRetention;
 import io.gokafka.api.request.VerifyBackup;
 import io.gokafka.api.security.SecurityMode;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
@@ -25,7 +25,7 @@ import io.gokafka.broker.feature.backups.restore.RestoreChecks;
 import io.gokafka.broker.feature.backups.restore.RestoreDecisions;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives.Work;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -40,7 +40,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Handles backup requests from clients. Thread-safe. */
 record ClientRequests(
-        BackupParts parts,
+        BackupContext parts,
         BackupSettings settings,
         BackupWorkers workers,
         BackupReports reports,
@@ -87,8 +87,8 @@ record ClientRequests(
         return parts.cluster();
     }
 
-    private BackupReading reading(String store) throws InterruptedException {
-        return new BackupReading(parts.archives(), parts.archives().of(allowed(store)));
+    private BackupReader reading(String store) throws InterruptedException {
+        return new BackupReader(parts.archives(), parts.archives().of(allowed(store)));
     }
 
     private String allowed(String store) {
@@ -130,8 +130,9 @@ record ClientRequests(
 
     private DescribeBackupContent.Result content(DescribeBackupContent request) throws InterruptedException {
         Archive archive = parts.archives().of(allowed(request.store()));
-        Point point = request.fromGroup() == 0 ? archive.load(request.backup()) : archive.remembered(request.backup());
-        return new BackupContent(point, parts.states()).page(request.fromGroup());
+        Manifest manifest =
+                request.fromGroup() == 0 ? archive.load(request.backup()) : archive.remembered(request.backup());
+        return new BackupContent(manifest, parts.states()).page(request.fromGroup());
     }
 
     private RestoreChecks checks() {

@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.backups;
 
 import io.gokafka.api.objects.ObjectStore;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupJob;
-import io.gokafka.broker.feature.backups.create.BackupParts;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord.StoreSet;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.contract.SharedStore;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Shares the cluster's object store with tiered storage. */
-record OwnStore(BackupParts parts, BackupJob backups) implements SharedStore {
+record OwnStore(BackupContext parts, BackupJob backups) implements SharedStore {
     @Override
     public boolean exists() {
         return parts.archives().hasOwn();

@@ -7,9 +7,9 @@ import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord.BackupsSet;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.Archive;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
-import io.gokafka.broker.feature.backups.store.Unfinished;
+import io.gokafka.broker.feature.backups.store.UploadCheckpoint;
 import io.gokafka.broker.request.ClusterCaller;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupJob {
     private static final System.Logger LOG = System.getLogger(BackupJob.class.getName());
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final BackupSchedule schedule;
     private final Predicate<String> isExcluded;
@@ -48,7 +48,7 @@ public final class BackupJob {
     private @Nullable StoredLogs unfinished;
 
     /** Creates the job without starting it. */
-    public BackupJob(BackupParts parts, BackupSchedule schedule, Predicate<String> isExcluded) {
+    public BackupJob(BackupContext parts, BackupSchedule schedule, Predicate<String> isExcluded) {
         this.isExcluded = isExcluded;
         this.parts = parts;
         this.cluster = parts.cluster();
@@ -108,9 +108,9 @@ public final class BackupJob {
     }
 
     private void makeAndCleanUp(long term, BackupsSet made) throws InterruptedException {
-        Point point;
+        Manifest manifest;
         try {
-            point = make(term, made);
+            manifest = make(term, made);
         } catch (RuntimeException e) {
             if (parts.leadsIn(term)) { // otherwise the next leader starts over
                 String problem = Problem.of(e, cluster.kernel().failures()).text();
@@ -123,13 +123,13 @@ public final class BackupJob {
             running = null;
         }
         scrubber.backedUp();
-        Backup backup = point.summary();
+        Backup backup = manifest.summary();
         if (backup.isPartial()) {
-            notePartial(point, made);
+            notePartial(manifest, made);
             cleanup.run(
                     term,
                     Stream.concat(
-                                    point.lacks().stream().map(Point.Lack::lastBackup),
+                                    manifest.omissions().stream().map(Manifest.Omission::lastBackup),
                                     made.last().map(Backup::id).stream())
                             .collect(Collectors.toSet()));
             return;
@@ -144,35 +144,36 @@ public final class BackupJob {
         cleanup.run(term, Set.of());
     }
 
-    private void notePartial(Point point, BackupsSet made) throws InterruptedException {
-        String problem = BackupSchedule.problemOf(point.summary().id(), point.lacks());
+    private void notePartial(Manifest manifest, BackupsSet made) throws InterruptedException {
+        String problem = BackupSchedule.problemOf(manifest.summary().id(), manifest.omissions());
         LOG.log(Level.WARNING, "{0}", problem);
         note(now ->
                 schedule.failed(now, made.askedTicket(), problem, parts.clock().millis()));
     }
 
-    private Point make(long term, BackupsSet made) throws InterruptedException {
+    private Manifest make(long term, BackupsSet made) throws InterruptedException {
         Archive archive = parts.archives().own();
         parts.guard().requireMayBackUp();
-        Predecessor before = Predecessor.in(archive, parts.clock().millis());
+        PreviousBackup before = PreviousBackup.in(archive, parts.clock().millis());
         boolean isFull = made.fullTicket() > made.goodTicket();
         if (!isFull) {
             scrubber.step(before.logs());
         }
-        Optional<Unfinished> resumed = (unfinished == null ? archive.unfinished() : Optional.of(unfinished.now()))
+        Optional<UploadCheckpoint> resumed = (unfinished == null ? archive.unfinished() : Optional.of(unfinished.now()))
                 .filter(each -> each.after().equals(before.id()) && each.fullTicket() == made.fullTicket());
         StoredLogs stored = new StoredLogs(
                 archive,
                 resumed.orElseGet(
-                        () -> new Unfinished(before.id(), made.fullTicket(), isFull ? Map.of() : before.logs())));
+                        () -> new UploadCheckpoint(before.id(), made.fullTicket(), isFull ? Map.of() : before.logs())));
         unfinished = stored;
-        Uploads.Terms terms = new Uploads.Terms(term, isFull, before.isAuditDue() || resumed.isPresent());
-        BackupRun run = new BackupRun(parts, archive, new Uploads(parts.archives(), stored, terms), before, isExcluded);
+        Uploads.Options options = new Uploads.Options(term, isFull, before.isAuditDue() || resumed.isPresent());
+        BackupRun run =
+                new BackupRun(parts, archive, new Uploads(parts.archives(), stored, options), before, isExcluded);
         running = run;
-        Point point = run.run();
+        Manifest manifest = run.run();
 
         unfinished = null;
-        return point;
+        return manifest;
     }
 
     private void note(UnaryOperator<BackupsSet> outcome) throws InterruptedException {

@@ -9,7 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.feature.backups.store.UserDeletions;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -51,28 +51,28 @@ final class BackupRun {
     private record Pinned(CutTaker taker, Cut cut) {}
 
     private final Outages outages = new Outages(System::nanoTime);
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final Archive archive;
     private final Uploads uploads;
-    private final Predecessor predecessor;
+    private final PreviousBackup previous;
     private final Predicate<String> isExcluded;
     private final long term;
     private volatile Problem problem = Problem.NONE;
 
     BackupRun(
-            BackupParts parts,
+            BackupContext parts,
             Archive archive,
             Uploads uploads,
-            Predecessor predecessor,
+            PreviousBackup previous,
             Predicate<String> isExcluded) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.archive = archive;
         this.uploads = uploads;
-        this.predecessor = predecessor;
+        this.previous = previous;
         this.isExcluded = isExcluded;
-        this.term = uploads.terms().term();
+        this.term = uploads.options().term();
     }
 
     DescribeBackups.Progress progress() {
@@ -80,8 +80,8 @@ final class BackupRun {
     }
 
     /** Retries until the backup is complete. When it gives up, it throws the last attempt's failure. */
-    Point run() throws InterruptedException {
-        if (uploads.terms().audits()) {
+    Manifest run() throws InterruptedException {
+        if (uploads.options().audits()) {
             uploads.stored().forgetMissing();
         }
         uploads.stored().forgetDamaged();
@@ -111,7 +111,7 @@ final class BackupRun {
         try {
             while (true) {
                 try {
-                    return pin(new Scope(isExcluded, predecessor, mayBePartial));
+                    return pin(new Scope(isExcluded, previous, mayBePartial));
                 } catch (RequestException e) {
                     boolean maySettle = ClusterCaller.NOT_DONE.contains(e.code())
                             && !outages.awaitsFailover()
@@ -137,7 +137,7 @@ final class BackupRun {
         }
     }
 
-    private Point attempt(boolean mayBePartial) throws InterruptedException {
+    private Manifest attempt(boolean mayBePartial) throws InterruptedException {
         Pinned pinned = pinWhileMovesPause(mayBePartial);
         CutTaker taker = pinned.taker();
         Scope scope = taker.scope();
@@ -153,35 +153,35 @@ final class BackupRun {
             }
         }
         checkUploadsArrived();
-        List<Point.Lack> lacks = new ArrayList<>(scope.lacks());
-        lacks.addAll(lacksOf(uploads.finish(cut.allLogs(), () -> parts.requireLeadIn(term)), cut.image()));
-        Point point = point(cut, scope, states, lacks);
+        List<Manifest.Omission> omissions = new ArrayList<>(scope.omissions());
+        omissions.addAll(omissionsOf(uploads.finish(cut.allLogs(), () -> parts.requireLeadIn(term)), cut.image()));
+        Manifest manifest = manifest(cut, scope, states, omissions);
         parts.guard().confirm(); // a directory may have been unmounted during the backup
         var _ = parts.confirmedIn(term); // a later leader may delete this term's objects
-        if (!archive.write(point)) {
+        if (!archive.write(manifest)) {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE,
                     "another broker has already created backup "
-                            + point.summary().id());
+                            + manifest.summary().id());
         }
-        return point;
+        return manifest;
     }
 
     /** One omission per log. The manifest still lists the lost objects, so a restore finds any that are put back. */
-    private static List<Point.Lack> lacksOf(List<LogObject> lost, ClusterImage image) {
-        Map<PartitionKey, Point.Lack> lacks = new LinkedHashMap<>();
+    private static List<Manifest.Omission> omissionsOf(List<LogObject> lost, ClusterImage image) {
+        Map<PartitionKey, Manifest.Omission> omissions = new LinkedHashMap<>();
         for (LogObject object : lost) {
             String topic = image.topic(object.partition().topic()).orElseThrow().name();
-            lacks.putIfAbsent(
+            omissions.putIfAbsent(
                     object.partition(),
-                    new Point.Lack(
+                    new Manifest.Omission(
                             topic,
                             "partition " + topic + "-" + object.partition().partition() + " is missing offsets "
                                     + object.from() + " to " + (object.end() - 1) + " because object "
                                     + object.key() + " is missing or damaged",
                             ""));
         }
-        return List.copyOf(lacks.values());
+        return List.copyOf(omissions.values());
     }
 
     /** A broker that missed the probe may have written to a directory of its own. */
@@ -231,15 +231,16 @@ final class BackupRun {
         return exported;
     }
 
-    private Point point(Cut cut, Scope scope, Map<String, Map<String, byte[]>> states, List<Point.Lack> lacks)
+    private Manifest manifest(
+            Cut cut, Scope scope, Map<String, Map<String, byte[]>> states, List<Manifest.Omission> omissions)
             throws InterruptedException {
         BackupId id = BackupId.after(archive.ids(), cut.time());
-        Map<PartitionKey, Point.Log> logs =
+        Map<PartitionKey, Manifest.Log> logs =
                 cut.allLogs().stream().collect(Collectors.toMap(Uploads::keyOf, uploads::logOf));
         ClusterImage image = cut.image();
-        List<Point.Topic> topics = scope.wanted(image).stream()
+        List<Manifest.Topic> topics = scope.wanted(image).stream()
                 .filter(topic -> logs.containsKey(new PartitionKey(topic.id(), 0)))
-                .map(topic -> new Point.Topic(
+                .map(topic -> new Manifest.Topic(
                         topic.name(),
                         topic.id(),
                         topic.replicationFactor(),
@@ -249,8 +250,8 @@ final class BackupRun {
                                         Objects.requireNonNull(logs.get(new PartitionKey(topic.id(), number))))
                                 .toList()))
                 .toList();
-        long bytes = topics.stream().mapToLong(Point.Topic::bytes).sum();
-        return new Point(
+        long bytes = topics.stream().mapToLong(Manifest.Topic::bytes).sum();
+        return new Manifest(
                 new Backup(
                         id.toString(),
                         cut.time(),
@@ -258,14 +259,14 @@ final class BackupRun {
                         bytes,
                         uploads.stored().uploadedBytes(),
                         cut.hold().toMillis(),
-                        !lacks.isEmpty()),
+                        !omissions.isEmpty()),
                 cluster.kernel().directory().publicClusterId(),
                 image.level().number(),
                 topics,
                 image.brokerConfigs().cluster(),
                 new TreeMap<>(image.security().users()),
                 states,
-                lacks,
+                omissions,
                 scope.excluded(image));
     }
 }

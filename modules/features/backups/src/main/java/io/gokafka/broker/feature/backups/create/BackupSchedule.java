@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.backups.create;
 import io.gokafka.api.request.Backup;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord.BackupsSet;
 import io.gokafka.broker.feature.backups.store.BackupId;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,10 +94,10 @@ public record BackupSchedule(String store, Duration interval, Duration retention
     }
 
     /** A partial backup is recorded as a failure, so the last good backup is always complete. */
-    static String problemOf(String partial, List<Point.Lack> lacks) {
+    static String problemOf(String partial, List<Manifest.Omission> omissions) {
         return Printable.message("backup " + partial + " is partial: "
-                + lacks.getFirst().text()
-                + (lacks.size() == 1
+                + omissions.getFirst().text()
+                + (omissions.size() == 1
                         ? ""
                         : ". Run 'gokafka backups describe " + partial + "' to see everything that is missing"));
     }

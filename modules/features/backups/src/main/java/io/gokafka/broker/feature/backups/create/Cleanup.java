@@ -9,7 +9,7 @@ import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.Holds;
 import io.gokafka.broker.feature.backups.store.NeededObjects;
 import io.gokafka.broker.feature.backups.store.Problem;
-import io.gokafka.broker.feature.backups.store.Uploaded;
+import io.gokafka.broker.feature.backups.store.UploadedBackup;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
@@ -42,14 +42,14 @@ final class Cleanup {
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofDays(1);
     private static final int MAX_DELETIONS = 100_000;
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final BackupSchedule schedule;
     private volatile long term;
     private volatile long leadsSince;
     private volatile Optional<Problem> refusal = Optional.empty();
     private Deadline nextSweep = Deadline.in(Duration.ZERO);
 
-    Cleanup(BackupParts parts, BackupSchedule schedule) {
+    Cleanup(BackupContext parts, BackupSchedule schedule) {
         this.parts = parts;
         this.schedule = schedule;
     }
@@ -123,7 +123,8 @@ final class Cleanup {
     private static boolean isBeingRestored(BackupId id, ClusterImage image) {
         return BackupsImage.of(image)
                 .runningRestore()
-                .filter(restore -> Uploaded.storedBackupOf(restore.backup()).equals(Optional.of(id.toString())))
+                .filter(restore ->
+                        UploadedBackup.storedBackupOf(restore.backup()).equals(Optional.of(id.toString())))
                 .isPresent();
     }
 

@@ -51,7 +51,7 @@ final class CutTaker {
     /** A partition of an internal topic, and the kind of state to export from it. */
     private record Source(BrokerId leader, int partition, String kind) {}
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final Scope scope;
     private final Outages outages;
@@ -59,7 +59,7 @@ final class CutTaker {
     private final UUID attempt = UUID.randomUUID();
     private final Set<BrokerId> pinning = new TreeSet<>();
 
-    CutTaker(BackupParts parts, Scope scope, Outages outages) {
+    CutTaker(BackupContext parts, Scope scope, Outages outages) {
         this.outages = outages;
         this.scope = scope;
         this.parts = parts;

@@ -21,7 +21,7 @@ interface LogLeaders {
     LogObject upload(BrokerId leader, PartitionKey log, long from) throws InterruptedException;
 
     /** Sends the requests for as long as this broker is the metadata leader in this term. */
-    record OfCluster(BackupParts parts, UUID attempt, long term) implements LogLeaders {
+    record OfCluster(BackupContext parts, UUID attempt, long term) implements LogLeaders {
         @Override
         public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) throws InterruptedException {
             return ask(leader, new ListTieredObjects(attempt, log.topic(), log.partition(), from, true))

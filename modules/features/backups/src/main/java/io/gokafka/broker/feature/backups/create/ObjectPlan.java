@@ -24,7 +24,7 @@ final class ObjectPlan {
         if (!log.continues()
                 || live.isEmpty()
                 || live.getFirst().from() > log.start()
-                || !mayGoOnAt(live.getLast().end(), log)) {
+                || !canResumeAt(live.getLast().end(), log)) {
             return List.of();
         }
         boolean isCompacted = log.tombstonesBelow() > 0;
@@ -40,7 +40,7 @@ final class ObjectPlan {
     }
 
     /** The objects may hold a value or transaction whose tombstone or marker was compacted away before any backup saw it. */
-    private static boolean mayGoOnAt(long offset, PinLogs.Noted log) {
+    private static boolean canResumeAt(long offset, PinLogs.Noted log) {
         return offset >= log.tombstonesBelow() && offset >= log.start() && offset <= log.end();
     }
 
@@ -52,7 +52,7 @@ final class ObjectPlan {
             long bytes = LogObject.bytesOf(live.subList(first, live.size()));
             if (bytes <= SMALL_BYTES
                     && live.get(first).bytes() <= bytes / 2
-                    && mayGoOnAt(live.get(first).from(), log)) {
+                    && canResumeAt(live.get(first).from(), log)) {
                 return live.subList(0, first);
             }
         }

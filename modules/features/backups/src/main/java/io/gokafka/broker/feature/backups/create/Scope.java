@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.text.Printable;
 import java.util.ArrayList;
@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /** Decides what one backup attempt leaves out, and records why. Not thread-safe. */
 final class Scope {
     private final Predicate<String> isExcluded;
-    private final Predecessor before;
+    private final PreviousBackup before;
     private final boolean mayBePartial;
-    private final List<Point.Lack> lacks = new ArrayList<>();
+    private final List<Manifest.Omission> omissions = new ArrayList<>();
 
-    Scope(Predicate<String> isExcluded, Predecessor before, boolean mayBePartial) {
+    Scope(Predicate<String> isExcluded, PreviousBackup before, boolean mayBePartial) {
         this.isExcluded = isExcluded;
         this.before = before;
         this.mayBePartial = mayBePartial;
@@ -51,11 +51,11 @@ final class Scope {
         if (!mayBePartial || !reason.code().isRetriable()) {
             throw reason;
         }
-        lacks.add(before.lack(
+        omissions.add(before.omission(
                 topic, effect + " because " + Printable.message(reason.failure().message())));
     }
 
-    List<Point.Lack> lacks() {
-        return List.copyOf(lacks);
+    List<Manifest.Omission> omissions() {
+        return List.copyOf(omissions);
     }
 }

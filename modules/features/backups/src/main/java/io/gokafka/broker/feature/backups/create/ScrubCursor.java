@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.backups.create;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,30 +51,30 @@ final class ScrubCursor {
     }
 
     /** The time between steps that gets through these logs in 30 days, if the rate limit allows it. */
-    static Duration interval(Map<PartitionKey, Point.Log> logs) {
+    static Duration interval(Map<PartitionKey, Manifest.Log> logs) {
         List<LogObject> entries = entriesOf(logs);
         long steps = 1 + LogObject.bytesOf(entries) / BYTES_PER_STEP + LogObject.countOf(entries) / OBJECTS_PER_STEP;
         return Duration.ofSeconds(
                 Math.clamp(ROUND.toSeconds() / steps, MIN_INTERVAL.toSeconds(), MAX_INTERVAL.toSeconds()));
     }
 
-    private static List<LogObject> entriesOf(Map<PartitionKey, Point.Log> logs) {
+    private static List<LogObject> entriesOf(Map<PartitionKey, Manifest.Log> logs) {
         return logs.values().stream().flatMap(log -> log.objects().stream()).toList();
     }
 
     /** Reads the next objects, and adds those that are missing or damaged to {@code damaged}, even if the store then fails. */
-    void step(Map<PartitionKey, Point.Log> logs, List<LogObject> damaged) throws InterruptedException {
+    void step(Map<PartitionKey, Manifest.Log> logs, List<LogObject> damaged) throws InterruptedException {
         objectsLeft = Math.min(OBJECTS_PER_STEP, LogObject.countOf(entriesOf(logs)));
         bytesLeft = BYTES_PER_STEP;
         if (objectsLeft == 0) {
             return;
         }
-        NavigableMap<PartitionKey, Point.Log> sorted = new TreeMap<>(ORDER);
+        NavigableMap<PartitionKey, Manifest.Log> sorted = new TreeMap<>(ORDER);
         sorted.putAll(logs);
         PartitionKey at = partition == null ? randomStart(sorted) : partition;
         for (int visited = 0; visited <= sorted.size(); visited++) {
             partition = at;
-            if (!read(sorted.getOrDefault(at, Point.Log.EMPTY).objects(), damaged)) {
+            if (!read(sorted.getOrDefault(at, Manifest.Log.EMPTY).objects(), damaged)) {
                 return;
             }
             at = Objects.requireNonNullElseGet(sorted.higherKey(at), sorted::firstKey);
@@ -83,7 +83,7 @@ final class ScrubCursor {
         }
     }
 
-    private PartitionKey randomStart(NavigableMap<PartitionKey, Point.Log> logs) {
+    private PartitionKey randomStart(NavigableMap<PartitionKey, Manifest.Log> logs) {
         var chosen = new ArrayList<>(logs.entrySet()).get(random.nextInt(logs.size()));
         offset = random.nextLong(chosen.getValue().start(), chosen.getValue().end() + 1);
         return chosen.getKey();

@@ -4,7 +4,7 @@ import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
@@ -31,14 +31,14 @@ final class Scrubber {
     private static final Duration FIRST_STEP = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final long term;
     private final ScrubCursor cursor;
-    private SoftReference<@Nullable Map<PartitionKey, Point.Log>> newest = new SoftReference<>(null);
+    private SoftReference<@Nullable Map<PartitionKey, Manifest.Log>> newest = new SoftReference<>(null);
     private Deadline nextStep = Deadline.in(FIRST_STEP);
     private volatile boolean hasFoundDamage;
 
-    Scrubber(BackupParts parts, long term) {
+    Scrubber(BackupContext parts, long term) {
         this.parts = parts;
         this.term = term;
         this.cursor = new ScrubCursor(parts.archives(), new SplittableRandom(term));
@@ -68,9 +68,9 @@ final class Scrubber {
             return;
         }
         try {
-            Map<PartitionKey, Point.Log> logs = newest.get();
+            Map<PartitionKey, Manifest.Log> logs = newest.get();
             if (logs == null) {
-                logs = Predecessor.in(parts.archives().own(), parts.clock().millis())
+                logs = PreviousBackup.in(parts.archives().own(), parts.clock().millis())
                         .logs();
                 newest = new SoftReference<>(logs);
             }
@@ -81,7 +81,7 @@ final class Scrubber {
     }
 
     /** Takes a step now. A failure is only logged, because it must not prevent a backup. */
-    void step(Map<PartitionKey, Point.Log> logs) throws InterruptedException {
+    void step(Map<PartitionKey, Manifest.Log> logs) throws InterruptedException {
         List<LogObject> damaged = new ArrayList<>();
         try {
             try {

@@ -3,8 +3,8 @@ package io.gokafka.broker.feature.backups.create;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
-import io.gokafka.broker.feature.backups.store.Unfinished;
+import io.gokafka.broker.feature.backups.store.Manifest;
+import io.gokafka.broker.feature.backups.store.UploadCheckpoint;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
@@ -28,33 +28,33 @@ final class StoredLogs {
     private final Archive archive;
     private final String after;
     private final long fullTicket;
-    private final Map<PartitionKey, Point.Log> logs;
+    private final Map<PartitionKey, Manifest.Log> logs;
     private final AtomicLong uploadedBytes = new AtomicLong();
     private final ReentrantLock noting = new ReentrantLock();
     private long notedBytes;
     private Deadline nextNote = Deadline.in(Duration.ZERO);
 
-    StoredLogs(Archive archive, Unfinished earlier) {
+    StoredLogs(Archive archive, UploadCheckpoint earlier) {
         this.archive = archive;
         this.after = earlier.after();
         this.fullTicket = earlier.fullTicket();
         this.logs = new ConcurrentHashMap<>(earlier.logs());
     }
 
-    Point.Log of(PartitionKey key) {
-        return logs.getOrDefault(key, Point.Log.EMPTY);
+    Manifest.Log of(PartitionKey key) {
+        return logs.getOrDefault(key, Manifest.Log.EMPTY);
     }
 
     void setOwn(PartitionKey key, List<LogObject> own) {
-        logs.put(key, new Point.Log(0, 0, of(key).tiered(), own));
+        logs.put(key, new Manifest.Log(0, 0, of(key).tiered(), own));
     }
 
     void setTiered(PartitionKey key, List<LogObject> tiered) {
-        logs.put(key, new Point.Log(0, 0, tiered, of(key).own()));
+        logs.put(key, new Manifest.Log(0, 0, tiered, of(key).own()));
     }
 
-    Unfinished now() {
-        return new Unfinished(after, fullTicket, new HashMap<>(logs));
+    UploadCheckpoint now() {
+        return new UploadCheckpoint(after, fullTicket, new HashMap<>(logs));
     }
 
     long uploadedBytes() {

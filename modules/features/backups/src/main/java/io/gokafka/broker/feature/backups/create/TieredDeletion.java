@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TieredDeletion {
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final BackupSchedule schedule;
     private SoftReference<@Nullable NeededObjects> known = new SoftReference<>(null);
 
-    TieredDeletion(BackupParts parts, BackupSchedule schedule) {
+    TieredDeletion(BackupContext parts, BackupSchedule schedule) {
         this.parts = parts;
         this.schedule = schedule;
     }

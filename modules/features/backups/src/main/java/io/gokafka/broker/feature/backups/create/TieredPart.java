@@ -29,15 +29,15 @@ final class TieredPart {
     private final Archives archives;
     private final Archive archive;
     private final StoredLogs stored;
-    private final Uploads.Terms terms;
+    private final Uploads.Options options;
 
     private final Set<LogObject> unreadable = ConcurrentHashMap.newKeySet();
 
-    TieredPart(Archives archives, Archive archive, StoredLogs stored, Uploads.Terms terms) {
+    TieredPart(Archives archives, Archive archive, StoredLogs stored, Uploads.Options options) {
         this.archives = archives;
         this.archive = archive;
         this.stored = stored;
-        this.terms = terms;
+        this.options = options;
     }
 
     /** The listed objects that a full backup or the {@link Scrubber} could not read, and that are still unreadable. */
@@ -97,7 +97,7 @@ final class TieredPart {
 
     /** A copy's digest differs from the original's, so the backup after a full one references the originals again. */
     private long digestOf(LogObject tiered) {
-        return terms.isFull() ? ~tiered.digest() : tiered.digest();
+        return options.isFull() ? ~tiered.digest() : tiered.digest();
     }
 
     /** Replaces a log's tiered objects with copies. This needs no pin, because tiered objects are not deleted during a backup. */
@@ -132,7 +132,7 @@ final class TieredPart {
         }
         // A later attempt must not mistake a list with an unreadable object for a complete copy.
         boolean isWhole = copies.stream().allMatch(each -> each.tiered().isEmpty());
-        return Optional.of(archive.tree().write(copies, isWhole ? digestOf(index) : 0, terms.term()));
+        return Optional.of(archive.tree().write(copies, isWhole ? digestOf(index) : 0, options.term()));
     }
 
     private Optional<LogObject> copyBatches(LogObject object) throws InterruptedException {
@@ -147,7 +147,7 @@ final class TieredPart {
                 object.partition(),
                 object.from(),
                 object.end(),
-                terms.term(),
+                options.term(),
                 LogObject.newId(),
                 bytes.remaining(),
                 LogContent.checksum(bytes),

@@ -4,7 +4,7 @@ import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.common.time.Deadline;
@@ -26,13 +26,13 @@ public final class TopicCatalog {
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-    private final BackupParts parts;
-    private List<Point.Topic> written = List.of();
+    private final BackupContext parts;
+    private List<Manifest.Topic> written = List.of();
     private long seenIndex = -1;
     private Deadline nextWrite = Deadline.in(Duration.ZERO);
 
     /** Does not access the store. */
-    public TopicCatalog(BackupParts parts) {
+    public TopicCatalog(BackupContext parts) {
         this.parts = parts;
     }
 
@@ -45,26 +45,26 @@ public final class TopicCatalog {
         } else if (isDue || index != seenIndex) {
             seenIndex = index;
             ClusterImage image = parts.cluster().image();
-            List<Point.Topic> topics = tieredIn(image);
+            List<Manifest.Topic> topics = tieredIn(image);
             if (isDue || !topics.equals(written)) {
                 nextWrite = Deadline.in(write(image, topics) ? RENEWAL : AFTER_FAILURE);
             }
         }
     }
 
-    private static List<Point.Topic> tieredIn(ClusterImage image) {
+    private static List<Manifest.Topic> tieredIn(ClusterImage image) {
         return image.topics().values().stream()
                 .filter(topic -> Tiering.isOnIn(topic.configs()) && !BackupsImage.isRestoring(image, topic.id()))
-                .map(topic -> new Point.Topic(
+                .map(topic -> new Manifest.Topic(
                         topic.name(),
                         topic.id(),
                         topic.replicationFactor(),
                         topic.configs(),
-                        Collections.nCopies(topic.partitionCount(), Point.Log.EMPTY)))
+                        Collections.nCopies(topic.partitionCount(), Manifest.Log.EMPTY)))
                 .toList();
     }
 
-    private boolean write(ClusterImage image, List<Point.Topic> topics) throws InterruptedException {
+    private boolean write(ClusterImage image, List<Manifest.Topic> topics) throws InterruptedException {
         if (topics.isEmpty() && written.isEmpty()) {
             return true;
         }
@@ -73,7 +73,7 @@ public final class TopicCatalog {
             var _ = parts.cluster().confirmedImage();
             parts.archives()
                     .own()
-                    .nameTieredTopics(new Point(
+                    .nameTieredTopics(new Manifest(
                             new Backup("", parts.clock().millis(), topics.size(), 0, 0, 0),
                             parts.cluster().kernel().directory().publicClusterId(),
                             image.level().number(),

@@ -8,9 +8,9 @@ import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.ObjectTree;
 import io.gokafka.broker.feature.backups.store.Parallel;
-import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,12 +34,12 @@ final class Uploads {
      * @param term the metadata term
      * @param audits whether to check the backup's objects against a listing of the store
      */
-    record Terms(long term, boolean isFull, boolean audits) {}
+    record Options(long term, boolean isFull, boolean audits) {}
 
     private final Limits limits;
     private final ObjectTree tree;
     private final StoredLogs stored;
-    private final Terms terms;
+    private final Options options;
     private final TieredPart tiered;
 
     /** For each log, the first offset of a lost tiered object whose records are still on the leader's disk. */
@@ -48,16 +48,16 @@ final class Uploads {
     private final Map<BrokerId, LogObject> lastByBroker = new ConcurrentHashMap<>();
     private volatile long totalBytes;
 
-    Uploads(Archives archives, StoredLogs stored, Terms terms) throws InterruptedException {
+    Uploads(Archives archives, StoredLogs stored, Options options) throws InterruptedException {
         this.limits = archives.limits();
         this.tree = archives.own().tree();
         this.stored = stored;
-        this.terms = terms;
-        this.tiered = new TieredPart(archives, archives.own(), stored, terms);
+        this.options = options;
+        this.tiered = new TieredPart(archives, archives.own(), stored, options);
     }
 
-    Terms terms() {
-        return terms;
+    Options options() {
+        return options;
     }
 
     StoredLogs stored() {
@@ -78,7 +78,7 @@ final class Uploads {
     void upload(Map<BrokerId, List<PinLogs.Noted>> logs, LogLeaders leaders) throws InterruptedException {
         List<PinLogs.Noted> all =
                 logs.values().stream().flatMap(List::stream).map(this::untiered).toList();
-        Parallel.forEach(all, Limits.SMALL_CALLS, this::keepWhatServes);
+        Parallel.forEach(all, Limits.SMALL_CALLS, this::keepReusable);
         totalBytes = stored.uploadedBytes()
                 + all.stream()
                         .mapToLong(log -> ObjectPlan.bytesLeft(ownOf(log), log))
@@ -101,7 +101,7 @@ final class Uploads {
         });
     }
 
-    private void keepWhatServes(PinLogs.Noted log) throws InterruptedException {
+    private void keepReusable(PinLogs.Noted log) throws InterruptedException {
         List<LogObject> live = tree.within(ownOf(log), log.start(), Long.MAX_VALUE);
         boolean hasLostList = live.stream().anyMatch(each -> each.isList() && each.from() < log.start());
         stored.setOwn(keyOf(log), hasLostList ? List.of() : ObjectPlan.kept(live, log));
@@ -132,7 +132,7 @@ final class Uploads {
             }
         }
         List<LogObject> entries = tiered.reuse(key, tree.within(listed, log.start(), end));
-        stored.setTiered(key, terms.isFull() ? entries : folded(entries, log));
+        stored.setTiered(key, options.isFull() ? entries : folded(entries, log));
     }
 
     private void uploadOwn(LogLeaders leaders, BrokerId broker, PinLogs.Noted log, AtomicBoolean hasFailed)
@@ -149,7 +149,7 @@ final class Uploads {
     }
 
     private List<LogObject> folded(List<LogObject> entries, PinLogs.Noted log) throws InterruptedException {
-        return tree.fold(entries, log.start(), terms.term());
+        return tree.fold(entries, log.start(), options.term());
     }
 
     /**
@@ -157,7 +157,7 @@ final class Uploads {
      * if another attempt can replace a lost object.
      */
     List<LogObject> finish(List<PinLogs.Noted> logs, Runnable requireLead) throws InterruptedException {
-        if (terms.isFull()) {
+        if (options.isFull()) {
             totalBytes = stored.uploadedBytes()
                     + tieredOf(logs)
                             .filter(each -> each.tiered().isPresent())
@@ -170,7 +170,7 @@ final class Uploads {
         }
         Map<PartitionKey, PinLogs.Noted> byKey = logs.stream().collect(Collectors.toMap(Uploads::keyOf, log -> log));
         List<LogObject> lost = new ArrayList<>(tiered.damaged(byKey));
-        if (terms.audits()) {
+        if (options.audits()) {
             lost.addAll(tree.missing(tieredOf(logs)));
         }
 
@@ -203,8 +203,8 @@ final class Uploads {
     }
 
     /** The log's entry in the manifest. */
-    Point.Log logOf(PinLogs.Noted log) {
-        return new Point.Log(log.start(), log.end(), stored.of(keyOf(log)).tiered(), ownOf(log));
+    Manifest.Log logOf(PinLogs.Noted log) {
+        return new Manifest.Log(log.start(), log.end(), stored.of(keyOf(log)).tiered(), ownOf(log));
     }
 
     private List<LogObject> ownOf(PinLogs.Noted log) {

@@ -18,10 +18,10 @@ public record Claims(ObjectStore store) {
     /** The key of the owner's cluster ID, which is the only claim in a store that was never stamped. */
     public static final String CLUSTER = "cluster";
 
-    private static final String POINTS = "points/";
+    private static final String MANIFESTS = "points/";
     private static final String BROKERS = "brokers/";
     private static final Pattern FINDABLE =
-            Pattern.compile("(probes/|" + BROKERS + "|" + POINTS + ")[\\w-]{1,64}|" + CLUSTER);
+            Pattern.compile("(probes/|" + BROKERS + "|" + MANIFESTS + ")[\\w-]{1,64}|" + CLUSTER);
     private static final int MAX_BYTES = 1024;
 
     /** Rereading tells corruption in transit from corruption in the store. */
@@ -80,7 +80,7 @@ public record Claims(ObjectStore store) {
 
     boolean hasBackups() throws InterruptedException {
         AtomicBoolean found = new AtomicBoolean();
-        store.list(POINTS, _ -> found.set(true));
+        store.list(MANIFESTS, _ -> found.set(true));
         return found.get();
     }
 

@@ -6,7 +6,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.dynamic.BrokerConfigs;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.UserDeletions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /** Restores a backup's users and cluster-wide settings. No request exports these, because users have password hashes. */
-record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, String importer) {
+record AccountImport(ClusterCaller cluster, Manifest manifest, boolean isOwnHistory, String importer) {
     private static final int USERS_AT_ONCE = 200;
 
     static boolean hasSecurity(ClusterCaller cluster) {
@@ -32,7 +32,7 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
     /** Notes what will still differ from the backup. The notes are the same before and after {@link #run}. */
     void addNotes(Notes notes) {
         Map<String, String> present = cluster.image().brokerConfigs().cluster();
-        BrokerConfigs.withoutName(point.settings()).forEach((name, value) -> {
+        BrokerConfigs.withoutName(manifest.settings()).forEach((name, value) -> {
             if (!present.getOrDefault(name, value).equals(value)) {
                 notes.add(
                         "These cluster-wide broker settings keep their current values",
@@ -41,14 +41,14 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
         });
         if (hasSecurity(cluster)) {
             SecurityImage here = cluster.image().security();
-            point.users().forEach((name, stored) -> {
+            manifest.users().forEach((name, stored) -> {
                 List<ScramCredential> after =
                         isRestored(here, name) ? stored : here.users().getOrDefault(name, List.of());
                 boolean isInitial =
                         !cluster.kernel().security().users().initial(name).isEmpty();
                 userNote(stored, after, isInitial && !isOwnHistory).ifPresent(heading -> notes.add(heading, name));
             });
-        } else if (!point.users().isEmpty()) {
+        } else if (!manifest.users().isEmpty()) {
             notes.add("Users are not restored because this cluster runs with security=off.");
         }
     }
@@ -89,13 +89,13 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
         if (!hasSecurity(cluster)) {
             return;
         }
-        for (List<Map.Entry<String, Long>> some : UserDeletions.of(point).entrySet().stream()
+        for (List<Map.Entry<String, Long>> some : UserDeletions.of(manifest).entrySet().stream()
                 .gather(Gatherers.windowFixed(USERS_AT_ONCE))
                 .toList()) {
             cluster.change(image -> deletions(image, some));
         }
         SecurityImage here = cluster.image().security();
-        List<String> missing = point.users().keySet().stream()
+        List<String> missing = manifest.users().keySet().stream()
                 .filter(name -> isRestored(here, name))
                 .toList();
         for (List<String> some :
@@ -111,7 +111,7 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
 
     private List<ClusterRecord> settings(ClusterImage image) {
         Map<String, String> present = image.brokerConfigs().cluster();
-        Map<String, String> all = new TreeMap<>(BrokerConfigs.withoutName(point.settings()));
+        Map<String, String> all = new TreeMap<>(BrokerConfigs.withoutName(manifest.settings()));
         all.putAll(present);
         return all.equals(present) ? List.of() : List.of(new ClusterRecord.BrokerConfigured(Optional.empty(), all));
     }
@@ -128,7 +128,7 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
         return names.stream()
                 .filter(name -> isRestored(image.security(), name))
                 .<ClusterRecord>map(name -> {
-                    List<ScramCredential> credentials = point.users().getOrDefault(name, List.of());
+                    List<ScramCredential> credentials = manifest.users().getOrDefault(name, List.of());
                     return new ClusterRecord.UserChanged(name, credentials, credentials.isEmpty());
                 })
                 .toList();

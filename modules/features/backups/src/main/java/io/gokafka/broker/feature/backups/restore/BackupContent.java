@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeBackupContent;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.transfer.PortableState;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Lists the topics and groups in a backup. Thread-safe. */
-public record BackupContent(Point point, PortableStates states) {
+public record BackupContent(Manifest manifest, PortableStates states) {
     /** A page ends once its names add up to this many characters. */
     private static final int PAGE_CHARACTERS = 200_000;
 
@@ -50,18 +50,19 @@ public record BackupContent(Point point, PortableStates states) {
         int nextGroup = next == parts.size() ? 0 : next;
         if (fromGroup > 0) {
             return new DescribeBackupContent.Result(
-                    point.summary(), List.of(), groups, List.of(), List.of(), nextGroup);
+                    manifest.summary(), List.of(), groups, List.of(), List.of(), nextGroup);
         }
         return new DescribeBackupContent.Result(
-                point.summary(),
-                point.topics().stream()
-                        .sorted(Comparator.comparing(Point.Topic::name))
+                manifest.summary(),
+                manifest.topics().stream()
+                        .sorted(Comparator.comparing(Manifest.Topic::name))
                         .map(topic -> describe(topic, topic.name(), topic.replicationFactor()))
                         .toList(),
                 groups,
-                List.copyOf(point.excluded()),
-                point.lacks().stream()
-                        .map(lack -> new DescribeBackupContent.Lack(lack.topic(), lack.text(), lack.lastBackup()))
+                List.copyOf(manifest.excluded()),
+                manifest.omissions().stream()
+                        .map(omission -> new DescribeBackupContent.Lack(
+                                omission.topic(), omission.text(), omission.lastBackup()))
                         .toList(),
                 nextGroup);
     }
@@ -69,7 +70,7 @@ public record BackupContent(Point point, PortableStates states) {
     private List<Part> parts() {
         return states.all().stream()
                 .filter(state -> state.layout() instanceof StateLayout.Positions)
-                .flatMap(state -> point.states().getOrDefault(state.kind(), Map.of()).entrySet().stream()
+                .flatMap(state -> manifest.states().getOrDefault(state.kind(), Map.of()).entrySet().stream()
                         .map(each -> new Part(state, each.getKey(), each.getValue())))
                 .sorted(Comparator.comparing((Part part) -> part.state().kind()).thenComparing(Part::group))
                 .toList();
@@ -86,7 +87,7 @@ public record BackupContent(Point point, PortableStates states) {
         return offsets;
     }
 
-    static DescribeBackupContent.Topic describe(Point.Topic topic, String name, int factor) {
+    static DescribeBackupContent.Topic describe(Manifest.Topic topic, String name, int factor) {
         return new DescribeBackupContent.Topic(
                 name,
                 topic.logs().size(),

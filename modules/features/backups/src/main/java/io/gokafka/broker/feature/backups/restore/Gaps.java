@@ -4,7 +4,7 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class Gaps {
     }
 
     /** Adds a note about a range, and about what else its objects may have contained. */
-    static void note(RestorePlan plan, Point.Topic topic, SkippedOffsets range, Notes notes) {
+    static void note(RestorePlan plan, Manifest.Topic topic, SkippedOffsets range, Notes notes) {
         String partition = plan.nameOf(topic) + "-" + range.partition().partition();
         notes.add(
                 "Records lost because of missing or damaged objects",

@@ -8,13 +8,13 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord;
 import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.TopicLog;
@@ -62,7 +62,7 @@ final class LogRestore {
     private long logStart;
 
     /** {@code onProgress} runs after each object. */
-    LogRestore(BackupParts parts, RestoreBackup request, PartitionKey key, TopicLog partition, Runnable onProgress) {
+    LogRestore(BackupContext parts, RestoreBackup request, PartitionKey key, TopicLog partition, Runnable onProgress) {
         this.cluster = parts.cluster();
         this.archives = parts.archives();
         this.states = parts.states();
@@ -78,7 +78,7 @@ final class LogRestore {
     }
 
     /** Returns once the partition is fully restored. */
-    void run(Point.Log log) throws InterruptedException {
+    void run(Manifest.Log log) throws InterruptedException {
         if (!partition.copy().isSealed()) {
             try (CopySession session = partition.copy().begin().orElseThrow(LogRestore::notReady)) {
                 copy(log, session);
@@ -89,7 +89,7 @@ final class LogRestore {
         }
     }
 
-    private void copy(Point.Log log, CopySession session) throws InterruptedException {
+    private void copy(Manifest.Log log, CopySession session) throws InterruptedException {
         if (session.history().isEmpty()) {
             session.note(new CopyNote(CopyNote.Stage.FIRST_PASS, CopyNote.NO_EPOCH, 0, false));
         }

@@ -2,10 +2,10 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.RestoreBackup;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.Archives;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -38,7 +38,7 @@ public final class LogRestores {
     /** A partition being restored, with its topic's ID in the backup. */
     private record Led(PartitionKey key, TopicLog partition, UUID storedTopic) {}
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final Archives archives;
     private final Runnable wake;
@@ -49,7 +49,7 @@ public final class LogRestores {
     private volatile @Nullable RestorePlan plan;
 
     /** Starts no work. {@code wake} requests the next pass. */
-    public LogRestores(BackupParts parts, Runnable wake) {
+    public LogRestores(BackupContext parts, Runnable wake) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.archives = parts.archives();
@@ -106,7 +106,7 @@ public final class LogRestores {
 
     private void restore(RestoreBackup request, Led led) {
         try {
-            Point.Topic topic = planOf(request).topics().stream()
+            Manifest.Topic topic = planOf(request).topics().stream()
                     .filter(each -> each.id().equals(led.storedTopic()))
                     .findFirst()
                     .orElseThrow();

@@ -2,8 +2,8 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
-import io.gokafka.broker.feature.backups.store.Point;
-import io.gokafka.broker.feature.backups.store.Uploaded;
+import io.gokafka.broker.feature.backups.store.Manifest;
+import io.gokafka.broker.feature.backups.store.UploadedBackup;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.TwoReplicas;
@@ -24,17 +24,17 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
                             + plan.request().store()
                             + ". Run 'gokafka backups list' to see other backups, or use --from to read another cluster's store.");
         }
-        if (Uploaded.isMeant(plan.request().backup())) {
+        if (UploadedBackup.isMeant(plan.request().backup())) {
             notes.add(
                     "Each tiered partition ends at its last upload, so transactions may be only partially restored. "
-                            + Uploaded.storedBackupOf(plan.request().backup())
+                            + UploadedBackup.storedBackupOf(plan.request().backup())
                                     .map(id -> "Other topics, group offsets and schemas come from backup " + id + ".")
                                     .orElse(
                                             "The store has no backup, so other topics, groups, schemas and users are not restored."));
         }
-        plan.lacks().forEach(lack -> notes.add("The backup is partial", RestorePlan.text(lack)));
+        plan.omissions().forEach(omission -> notes.add("The backup is partial", RestorePlan.text(omission)));
         if (plan.isWhole()) {
-            plan.point().excluded().forEach(name -> notes.add("Topics excluded from the backup", name));
+            plan.manifest().excluded().forEach(name -> notes.add("Topics excluded from the backup", name));
         }
         plan.request().excludedTopics().forEach(name -> notes.add("Topics skipped with --exclude-topics", name));
         twoReplicas().ifPresent(notes::add);
@@ -47,7 +47,7 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
         }
     }
 
-    private void addTopic(Point.Topic topic, Notes notes) {
+    private void addTopic(Manifest.Topic topic, Notes notes) {
         String name = plan.nameOf(topic);
         if (name.equals(topic.name()) && !knowsEnds(topic)) {
             notes.add(
@@ -97,7 +97,7 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
     /**
      * A topic that still exists reports its end offsets when it is replaced. Remembered offsets below the backup's belong to another topic.
      */
-    private boolean knowsEnds(Point.Topic topic) {
+    private boolean knowsEnds(Manifest.Topic topic) {
         return image.level().includes(FeatureLevel.REMOVALS)
                 && (image.topic(topic.id()).isPresent()
                         || (image.deletedTopics().contains(topic.id())
@@ -108,7 +108,7 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
     }
 
     private Optional<String> twoReplicas() {
-        List<Point.Topic> pairs = plan.topics().stream()
+        List<Manifest.Topic> pairs = plan.topics().stream()
                 .filter(topic -> plan.replicasOf(topic, image) == 2)
                 .toList();
         return pairs.stream()

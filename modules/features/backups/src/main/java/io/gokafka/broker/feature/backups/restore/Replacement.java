@@ -6,13 +6,13 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord.BackupsSet;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.BackupId;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 final class Replacement {
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final RestorePlan plan;
     private Deadline nextBackup = Deadline.in(Duration.ZERO);
@@ -50,7 +50,7 @@ final class Replacement {
     /** Doubles after each backup, because each one may add a manifest to the store. */
     private Duration pause = Duration.ofSeconds(5);
 
-    Replacement(BackupParts parts, RestorePlan plan) {
+    Replacement(BackupContext parts, RestorePlan plan) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.plan = plan;
@@ -80,7 +80,7 @@ final class Replacement {
             throw saving(topics.getFirst());
         }
         Map<UUID, List<Long>> allEnds = askEnds(topics);
-        Optional<Point> last = lastBackup();
+        Optional<Manifest> last = lastBackup();
         Notes notes = new Notes();
         for (ClusterImage.Topic topic : topics) {
             List<Long> ends = Objects.requireNonNull(allEnds.get(topic.id()));
@@ -111,7 +111,7 @@ final class Replacement {
     }
 
     /** The newest backup may be partial because of other topics. */
-    private Optional<Point> lastBackup() throws InterruptedException {
+    private Optional<Manifest> lastBackup() throws InterruptedException {
         Archive own = parts.archives().own();
         List<BackupId> ids = own.ids();
         return ids.isEmpty()
@@ -145,13 +145,14 @@ final class Replacement {
         return ends;
     }
 
-    private boolean hasSaved(Point point, ClusterImage.Topic topic, List<Long> ends) throws InterruptedException {
-        Optional<Point.Topic> saved = point.topics().stream()
+    private boolean hasSaved(Manifest manifest, ClusterImage.Topic topic, List<Long> ends) throws InterruptedException {
+        Optional<Manifest.Topic> saved = manifest.topics().stream()
                 .filter(each -> each.id().equals(topic.id())
-                        && each.logs().stream().map(Point.Log::end).toList().equals(ends))
+                        && each.logs().stream().map(Manifest.Log::end).toList().equals(ends))
                 .findFirst();
         if (saved.isEmpty()
-                || point.lacks().stream().anyMatch(lack -> lack.topic().equals(topic.name()))) {
+                || manifest.omissions().stream()
+                        .anyMatch(omission -> omission.topic().equals(topic.name()))) {
             return false;
         }
         if (!parts.archives().own().tree().missing(saved.get()).isEmpty()) {

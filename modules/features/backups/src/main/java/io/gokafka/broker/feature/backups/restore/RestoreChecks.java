@@ -13,7 +13,7 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.identity.Claims;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord;
@@ -21,10 +21,10 @@ import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Parallel;
-import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
-import io.gokafka.broker.feature.backups.store.Uploaded;
+import io.gokafka.broker.feature.backups.store.UploadedBackup;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.TopicPlan;
@@ -45,7 +45,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Starts a restore, unless it is bound to fail. Runs on the metadata leader. Thread-safe; blocks. */
-public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedStore ownStore) {
+public record RestoreChecks(BackupContext parts, BackupSchedule schedule, SharedStore ownStore) {
     /** The search for missing objects must finish before the client's request times out. The restore itself finds any others. */
     private static final Duration SEARCH_TIME = Duration.ofMinutes(1);
 
@@ -81,11 +81,11 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                     archive.remembered(repeated.get().request().backup()).summary(), List.of(), 0, List.of());
         }
         RestoreDecisions.checkMayBegin(cluster().image(), asked.id());
-        Point point = archive.load(asked.backup());
-        RestorePlan plan = RestorePlan.of(asked.withSource(point.summary().id(), archive.url()), point);
+        Manifest manifest = archive.load(asked.backup());
+        RestorePlan plan = RestorePlan.of(asked.withSource(manifest.summary().id(), archive.url()), manifest);
         Notes notes = new Notes();
-        checkCluster(point);
-        plan.checkLacks();
+        checkCluster(manifest);
+        plan.checkOmissions();
         checkNotEmpty(plan, asked);
         checkExisting(plan, notes);
         checkTiering(plan);
@@ -97,14 +97,14 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                 cluster(),
                 archive.url(),
                 archive,
-                Uploaded.storedBackupOf(point.summary().id())
+                UploadedBackup.storedBackupOf(manifest.summary().id())
                         .map(Archive::keyOf)
                         .orElse(Claims.CLUSTER));
         new PlanNotes(plan, cluster().image(), schedule).addTo(notes);
         int groups =
                 new StateImport(cluster(), parts.states(), plan, new RunningGroups(cluster(), plan), notes).check();
         return new CheckRestore.Result(
-                point.summary(),
+                manifest.summary(),
                 plan.topics().stream()
                         .map(topic -> BackupContent.describe(topic, plan.nameOf(topic), plan.factorOf(topic)))
                         .toList(),
@@ -171,11 +171,12 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                     backup
                             + " contains none of the specified topics: run 'gokafka backups describe' to find their last backups");
         }
-        boolean isOwn =
-                plan.point().clusterId().equals(cluster().kernel().directory().publicClusterId());
+        boolean isOwn = plan.manifest()
+                .clusterId()
+                .equals(cluster().kernel().directory().publicClusterId());
         if (isOwn
-                && plan.point().topics().isEmpty()
-                && (asked.backup().equals(Archive.LATEST) || Uploaded.isMeant(asked.backup()))) {
+                && plan.manifest().topics().isEmpty()
+                && (asked.backup().equals(Archive.LATEST) || UploadedBackup.isMeant(asked.backup()))) {
             throw invalid(
                     backup
                             + " belongs to this cluster and contains no topics: specify the lost cluster's store with --from, or select a backup by number");
@@ -184,7 +185,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
 
     /** Without uploads, the records of a tiered topic would fill the disks. */
     private void checkTiering(RestorePlan plan) throws InterruptedException {
-        Optional<Point.Topic> tiered = plan.topics().stream()
+        Optional<Manifest.Topic> tiered = plan.topics().stream()
                 .filter(topic -> Tiering.isOnIn(topic.configs()))
                 .findFirst();
         if (tiered.isPresent() && ownStore.exists()) {
@@ -202,7 +203,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
 
     private void checkObjects(RestorePlan plan, Archive archive, Notes notes) throws InterruptedException {
         Deadline deadline = Deadline.in(SEARCH_TIME);
-        Map<Point.Topic, List<LogObject>> missing = Collections.synchronizedMap(new IdentityHashMap<>());
+        Map<Manifest.Topic, List<LogObject>> missing = Collections.synchronizedMap(new IdentityHashMap<>());
         Parallel.forEach(plan.topics(), Limits.SMALL_CALLS, topic -> {
             long objects = topic.logs().stream()
                     .mapToLong(log -> LogObject.countOf(log.objects()))
@@ -213,7 +214,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                 missing.put(topic, archive.tree().missing(topic));
             }
         });
-        for (Point.Topic topic : plan.topics()) {
+        for (Manifest.Topic topic : plan.topics()) {
             List<SkippedOffsets> ranges = new ArrayList<>();
             for (LogObject object : missing.getOrDefault(topic, List.of()).stream()
                     .sorted(Comparator.comparingLong(LogObject::from))
@@ -238,11 +239,11 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         }
     }
 
-    private void checkCluster(Point point) {
+    private void checkCluster(Manifest manifest) {
         int level = cluster().image().level().number();
-        if (point.level() > level) {
-            throw invalid("the backup was created at feature level " + point.level() + ", but this cluster is at level "
-                    + level + ": upgrade the brokers");
+        if (manifest.level() > level) {
+            throw invalid("the backup was created at feature level " + manifest.level()
+                    + ", but this cluster is at level " + level + ": upgrade the brokers");
         }
         if (cluster().kernel().metadata().replica().lacksProposeAt()) {
             throw invalid(
@@ -255,7 +256,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
 
     private Size checkTopics(RestorePlan plan) throws InterruptedException {
         Size size = new Size(0, 0);
-        for (Point.Topic topic : plan.topics()) {
+        for (Manifest.Topic topic : plan.topics()) {
             ClusterImage image = cluster().image();
             CreateTopic wanted = plan.creation(topic, image, ownStore.exists());
             // The topic being replaced still holds the name. An explicit replication factor must be achievable now.
@@ -278,7 +279,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
     private void checkPartitions(RestorePlan plan) {
         ClusterImage image = cluster().image();
         long added = 0;
-        for (Point.Topic topic : plan.topics()) {
+        for (Manifest.Topic topic : plan.topics()) {
             CreateTopic wanted = plan.creation(topic, image, ownStore.exists());
             added += (long) wanted.partitions() * plan.replicasOf(topic, image);
             added -= image.topic(wanted.name()).stream()

@@ -6,10 +6,10 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -39,7 +39,7 @@ public final class RestoreJob {
 
     private record Run(RestorePlan plan, Replacement replacement, SourceHold hold, RunningGroups groups) {}
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final ClusterCaller cluster;
     private final BackupSchedule schedule;
     private volatile @Nullable Seen seen;
@@ -48,7 +48,7 @@ public final class RestoreJob {
     private long rounds;
 
     /** Creates the job without starting it. */
-    public RestoreJob(BackupParts parts, BackupSchedule schedule) {
+    public RestoreJob(BackupContext parts, BackupSchedule schedule) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.schedule = schedule;
@@ -160,7 +160,7 @@ public final class RestoreJob {
     private List<String> notes(RestorePlan current, Imported state, Collection<DescribeRestoredLogs.Log> logs)
             throws InterruptedException {
         ClusterImage image = cluster.confirmedImage();
-        Map<UUID, Point.Topic> byIdHere = new HashMap<>();
+        Map<UUID, Manifest.Topic> byIdHere = new HashMap<>();
         current.topics().forEach(topic -> byIdHere.put(state.topics().get(topic.id()), topic));
         Notes notes = new Notes();
         RestoreDecisions.known(image, current.request().id()).ifPresent(restore -> {
@@ -183,7 +183,7 @@ public final class RestoreJob {
 
     private Map<UUID, UUID> createTopics(RestorePlan current) throws InterruptedException {
         Map<UUID, UUID> created = current.createdIn(cluster.image());
-        for (Point.Topic topic : current.topics()) {
+        for (Manifest.Topic topic : current.topics()) {
             if (!created.containsKey(topic.id())) {
                 created.put(topic.id(), create(current, topic));
             }
@@ -191,7 +191,7 @@ public final class RestoreJob {
         return created;
     }
 
-    private UUID create(RestorePlan current, Point.Topic topic) throws InterruptedException {
+    private UUID create(RestorePlan current, Manifest.Topic topic) throws InterruptedException {
         CreateTopic request =
                 current.creation(topic, cluster.image(), parts.archives().hasOwn());
         try {
@@ -201,7 +201,7 @@ public final class RestoreJob {
                                     request,
                                     current.request().id(),
                                     topic.id(),
-                                    topic.logs().stream().map(Point.Log::end).toList()))
+                                    topic.logs().stream().map(Manifest.Log::end).toList()))
                     .id();
         } catch (RequestException e) {
             if (e.code() != ErrorCode.TOPIC_EXISTS) {

@@ -9,7 +9,7 @@ import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.decision.TieringRules;
 import io.gokafka.broker.text.Printable;
@@ -26,15 +26,15 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /** The parts of a backup that a request restores. Pure. Rejections are {@link RequestException}s. */
-record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics) {
+record RestorePlan(RestoreBackup request, Manifest manifest, List<Manifest.Topic> topics) {
 
-    static RestorePlan of(RestoreBackup request, Point point) {
+    static RestorePlan of(RestoreBackup request, Manifest manifest) {
         if (!request.topics().isEmpty() && !request.excludedTopics().isEmpty()) {
             throw RestoreDecisions.invalid("--topics and --exclude-topics cannot be used together");
         }
-        checkNames(request, point);
+        checkNames(request, manifest);
         Predicate<String> isWanted = wantedBy(request);
-        List<Point.Topic> topics = point.topics().stream()
+        List<Manifest.Topic> topics = manifest.topics().stream()
                 .filter(topic -> isWanted.test(topic.name()))
                 .toList();
         if (!request.newName().isEmpty() && Set.copyOf(request.topics()).size() != 1) {
@@ -42,7 +42,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                     ErrorCode.INVALID_REQUEST,
                     "restoring under a new name requires exactly one topic, as in --topics orders --as orders-before");
         }
-        return new RestorePlan(request, point, topics);
+        return new RestorePlan(request, manifest, topics);
     }
 
     private static Predicate<String> wantedBy(RestoreBackup request) {
@@ -52,46 +52,48 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     /** A mistyped exclusion would restore the topic. */
-    private static void checkNames(RestoreBackup request, Point point) {
+    private static void checkNames(RestoreBackup request, Manifest manifest) {
         TreeSet<String> unknown = new TreeSet<>(request.excludedTopics());
-        point.excluded().forEach(unknown::remove);
+        manifest.excluded().forEach(unknown::remove);
         unknown.addAll(request.topics());
-        point.topics().forEach(topic -> unknown.remove(topic.name()));
-        point.lacks().stream()
-                .map(Point.Lack::topic)
+        manifest.topics().forEach(topic -> unknown.remove(topic.name()));
+        manifest.omissions().stream()
+                .map(Manifest.Omission::topic)
                 .filter(name -> !name.isEmpty())
                 .forEach(unknown::remove);
         if (!unknown.isEmpty()) {
             throw RestoreDecisions.invalid(
-                    "backup " + point.summary().id() + " does not contain topic '" + Printable.text(unknown.first())
+                    "backup " + manifest.summary().id() + " does not contain topic '" + Printable.text(unknown.first())
                             + "'. "
-                            + (point.excluded().contains(unknown.first())
+                            + (manifest.excluded().contains(unknown.first())
                                     ? "It was deliberately excluded from the backup"
                                     : "For a deleted topic, use a backup from before the deletion. Run 'gokafka backups describe' to list a backup's topics"));
         }
     }
 
     /** The omissions of a partial backup that affect this restore. */
-    List<Point.Lack> lacks() {
+    List<Manifest.Omission> omissions() {
         Predicate<String> isWanted = wantedBy(request);
         boolean needsState = isWhole() || hasGroups() || !request.skipsSchemas();
-        return point.lacks().stream()
-                .filter(lack -> lack.topic().isEmpty() ? needsState : isWanted.test(lack.topic()))
+        return manifest.omissions().stream()
+                .filter(omission -> omission.topic().isEmpty() ? needsState : isWanted.test(omission.topic()))
                 .toList();
     }
 
-    static String text(Point.Lack lack) {
-        return lack.text()
-                + (lack.lastBackup().isEmpty() ? "" : " (last included in backup " + lack.lastBackup() + ")");
+    static String text(Manifest.Omission omission) {
+        return omission.text()
+                + (omission.lastBackup().isEmpty() ? "" : " (last included in backup " + omission.lastBackup() + ")");
     }
 
     /** Rejects a partial backup whose omissions affect this restore, unless the request allows it. */
-    void checkLacks() {
-        List<Point.Lack> lacks = lacks();
-        if (!lacks.isEmpty() && !request.skipsMissing()) {
-            throw RestoreDecisions.invalid("backup " + point.summary().id() + " is partial: "
-                    + Printable.message(text(lacks.getFirst())) + ". "
-                    + (lacks.size() == 1 ? "" : "'gokafka backups describe' lists " + (lacks.size() - 1) + " more. ")
+    void checkOmissions() {
+        List<Manifest.Omission> omissions = omissions();
+        if (!omissions.isEmpty() && !request.skipsMissing()) {
+            throw RestoreDecisions.invalid("backup " + manifest.summary().id() + " is partial: "
+                    + Printable.message(text(omissions.getFirst())) + ". "
+                    + (omissions.size() == 1
+                            ? ""
+                            : "'gokafka backups describe' lists " + (omissions.size() - 1) + " more. ")
                     + "Restore an earlier backup, or add --skip-missing to restore the rest");
         }
     }
@@ -106,31 +108,31 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     long bytes() {
-        return topics.stream().mapToLong(Point.Topic::bytes).sum();
+        return topics.stream().mapToLong(Manifest.Topic::bytes).sum();
     }
 
     /** A topic's name in this cluster. */
-    String nameOf(Point.Topic topic) {
+    String nameOf(Manifest.Topic topic) {
         return request.newName().isEmpty() ? topic.name() : request.newName();
     }
 
-    int factorOf(Point.Topic topic) {
+    int factorOf(Manifest.Topic topic) {
         return request.replicationFactor() > 0 ? request.replicationFactor() : topic.replicationFactor();
     }
 
     /** The replication factor that a topic gets with the current brokers. */
-    int replicasOf(Point.Topic topic, ClusterImage image) {
+    int replicasOf(Manifest.Topic topic, ClusterImage image) {
         return Math.min(factorOf(topic), brokers(image));
     }
 
-    boolean isCompacted(Point.Topic topic) {
-        return effective(topic, point.settings())
+    boolean isCompacted(Manifest.Topic topic) {
+        return effective(topic, manifest.settings())
                 .getOrDefault("cleanup.policy", "")
                 .contains("compact");
     }
 
     /** The request that creates a topic. A cluster without a store keeps all of a tiered topic's records on disk. */
-    CreateTopic creation(Point.Topic topic, ClusterImage image, boolean hasStore) {
+    CreateTopic creation(Manifest.Topic topic, ClusterImage image, boolean hasStore) {
         Map<String, String> configs = configs(topic, image.brokerConfigs().cluster());
         if (!nameOf(topic).equals(topic.name())
                 && ScheduledRecords.targetOf(configs).isPresent()) {
@@ -150,12 +152,12 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
      * Where this cluster's defaults differ, the topic gets the backup's values, since a different cleanup policy could destroy the restored
      * records.
      */
-    private Map<String, String> configs(Point.Topic topic, Map<String, String> defaultsHere) {
-        Map<String, String> defaults = new HashMap<>(isWhole() ? point.settings() : Map.of());
+    private Map<String, String> configs(Manifest.Topic topic, Map<String, String> defaultsHere) {
+        Map<String, String> defaults = new HashMap<>(isWhole() ? manifest.settings() : Map.of());
         defaults.putAll(defaultsHere);
         Map<String, String> here = effective(topic, defaults);
         Map<String, String> configs = new HashMap<>(topic.configs());
-        effective(topic, point.settings()).forEach((name, value) -> {
+        effective(topic, manifest.settings()).forEach((name, value) -> {
             if (!value.equals(here.get(name))) {
                 configs.put(name, value);
             }
@@ -163,7 +165,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         return configs;
     }
 
-    private static Map<String, String> effective(Point.Topic topic, Map<String, String> defaults) {
+    private static Map<String, String> effective(Manifest.Topic topic, Map<String, String> defaults) {
         Map<String, String> values =
                 new HashMap<>(new BrokerConfigs(defaults, Map.of()).under(topic.configs(), Optional.empty()));
         values.putIfAbsent("cleanup.policy", "delete");
@@ -171,7 +173,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     /** An estimate of the disk space for one replica of each of a topic's partitions, under the new topic's settings. */
-    static long diskBytes(Point.Topic topic, Map<String, String> configs, long now) {
+    static long diskBytes(Manifest.Topic topic, Map<String, String> configs, long now) {
         TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
         TopicConfig.Retention local = config.tiering().local();
         if (!config.tiering().uploads() || (local.maxBytes() < 0 && local.maxAgeMillis() < 0)) {
@@ -185,7 +187,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     /** Objects that a backup uploaded carry no timestamp, so their records count as recent, unless they are copies of tiered objects. */
-    private static long localBytes(Point.Log log, TopicConfig.Retention local, long now) {
+    private static long localBytes(Manifest.Log log, TopicConfig.Retention local, long now) {
         long tieredEnd = log.tiered().isEmpty() ? 0 : log.tiered().getLast().end();
         long recent = 0;
         boolean followsRecent = local.maxAgeMillis() < 0;
@@ -201,7 +203,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     /** The offset at which a restored partition continues: after the backup's records, and after every offset known to have been used since. */
-    static long nextOffset(ClusterImage image, ClusterImage.PartitionKey restored, Point.Log log) {
+    static long nextOffset(ClusterImage image, ClusterImage.PartitionKey restored, Manifest.Log log) {
         return image.usedOffsets()
                 .afterRestored(restored.topic(), restored.partition())
                 .map(OffsetGap::to)

@@ -4,7 +4,7 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
@@ -30,7 +30,7 @@ record RestorePoll(boolean isWhole, long bytes, Problem problem) {
         boolean isWhole = true;
         long bytes = 0;
         Problem worst = Problem.NONE;
-        for (Point.Topic topic : plan.topics()) {
+        for (Manifest.Topic topic : plan.topics()) {
             for (int number = 0; number < topic.logs().size(); number++) {
                 DescribeRestoredLogs.Log log =
                         answers.get(new PartitionKey(Objects.requireNonNull(created.get(topic.id())), number));

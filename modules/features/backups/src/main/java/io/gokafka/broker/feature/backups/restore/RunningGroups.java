@@ -9,8 +9,8 @@ import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.store.Limits;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Parallel;
-import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
@@ -69,7 +69,7 @@ final class RunningGroups {
 
     /** Queries all brokers. A group stays in the result even if an earlier attempt removed its members. */
     Set<String> find() throws InterruptedException {
-        Set<String> names = plan.topics().stream().map(Point.Topic::name).collect(Collectors.toSet());
+        Set<String> names = plan.topics().stream().map(Manifest.Topic::name).collect(Collectors.toSet());
         for (BrokerInfo broker : cluster.kernel().directory().brokers().stream()
                 .filter(BrokerInfo::alive)
                 .toList()) {
@@ -92,7 +92,7 @@ final class RunningGroups {
     }
 
     /** A running group with no offset for a topic in the backup started reading it later, so it continues with the new records. */
-    GroupOffsets completed(String group, GroupOffsets stored, ImportTerms terms, Notes notes) {
+    GroupOffsets completed(String group, GroupOffsets stored, ImportTerms options, Notes notes) {
         Set<String> read =
                 Optional.ofNullable(groups.get(group)).map(Running::topics).orElse(Set.of());
         Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>(stored.offsets());
@@ -100,11 +100,11 @@ final class RunningGroups {
             boolean isNew = stored.offsets().keySet().stream()
                     .noneMatch(each -> each.topic().equals(topic.name()));
             for (int number = 0; number < topic.logs().size(); number++) {
-                Point.Log log = topic.logs().get(number);
+                Manifest.Log log = topic.logs().get(number);
                 if (isNew || log.start() == log.end()) {
                     TopicPartition partition = new TopicPartition(topic.name(), number);
                     offsets.putIfAbsent(
-                            partition, CommittedOffset.of(terms.end(partition).orElse(log.end())));
+                            partition, CommittedOffset.of(options.end(partition).orElse(log.end())));
                 }
             }
             notes.add(

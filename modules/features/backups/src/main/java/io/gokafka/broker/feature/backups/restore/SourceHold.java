@@ -2,9 +2,9 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.RestoreBackup;
-import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.store.Holds;
-import io.gokafka.broker.feature.backups.store.Uploaded;
+import io.gokafka.broker.feature.backups.store.UploadedBackup;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -16,11 +16,11 @@ import java.time.Duration;
 final class SourceHold {
     private static final System.Logger LOG = System.getLogger(SourceHold.class.getName());
 
-    private final BackupParts parts;
+    private final BackupContext parts;
     private final RestoreBackup request;
     private Deadline nextRenewal = Deadline.in(Duration.ZERO);
 
-    SourceHold(BackupParts parts, RestoreBackup request) {
+    SourceHold(BackupContext parts, RestoreBackup request) {
         this.parts = parts;
         this.request = request;
     }
@@ -55,7 +55,7 @@ final class SourceHold {
     }
 
     private String heldBackup() {
-        return Uploaded.storedBackupOf(request.backup()).orElse(request.backup());
+        return UploadedBackup.storedBackupOf(request.backup()).orElse(request.backup());
     }
 
     private Holds holds() throws InterruptedException {

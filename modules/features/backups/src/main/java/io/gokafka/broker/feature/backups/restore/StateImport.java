@@ -4,8 +4,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.SourceAccess;
 import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Parallel;
-import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -77,7 +77,8 @@ final class StateImport {
 
     /** A dry run, which throws whatever {@link #run} would. Returns the number of groups that would get positions. */
     int check() throws InterruptedException {
-        importAll(terms(plan.topics().stream().collect(Collectors.toMap(Point.Topic::id, Point.Topic::id)), 0, true));
+        importAll(options(
+                plan.topics().stream().collect(Collectors.toMap(Manifest.Topic::id, Manifest.Topic::id)), 0, true));
         return readers.size();
     }
 
@@ -88,20 +89,20 @@ final class StateImport {
      * @param round increases with each call
      */
     void run(Map<UUID, UUID> created, long round) throws InterruptedException {
-        importAll(terms(created, round, false));
+        importAll(options(created, round, false));
     }
 
-    private ImportTerms terms(Map<UUID, UUID> ids, long round, boolean isDryRun) {
-        Map<String, ImportTerms.Copy> copies = new TreeMap<>();
-        for (Point.Topic topic : plan.topics()) {
+    private ImportTerms options(Map<UUID, UUID> ids, long round, boolean isDryRun) {
+        Map<String, ImportTerms.Mirror> copies = new TreeMap<>();
+        for (Manifest.Topic topic : plan.topics()) {
             Map<Integer, Long> ends = new HashMap<>();
             UUID id = Objects.requireNonNull(ids.get(topic.id()));
-            for (Point.Log log : topic.logs()) {
+            for (Manifest.Log log : topic.logs()) {
                 ends.put(
                         ends.size(),
                         RestorePlan.nextOffset(cluster.image(), new ClusterImage.PartitionKey(id, ends.size()), log));
             }
-            copies.put(plan.nameOf(topic), new ImportTerms.Copy(id, ends));
+            copies.put(plan.nameOf(topic), new ImportTerms.Mirror(id, ends));
         }
         return new ImportTerms(
                 importer,
@@ -118,29 +119,29 @@ final class StateImport {
     /**
      * Positions are imported before ACLs and users. Otherwise running applications could log in and join their groups without positions.
      */
-    private void importAll(ImportTerms terms) throws InterruptedException {
+    private void importAll(ImportTerms options) throws InterruptedException {
         for (PortableState<?> state : states.all()) {
             if (state.layout() instanceof StateLayout.Positions) {
-                importPositions(state, terms);
+                importPositions(state, options);
             }
         }
 
-        importGroupSettings(terms);
+        importGroupSettings(options);
         for (PortableState<?> state : states.all()) {
             if (state.layout() instanceof StateLayout.Whole && !partsOf(state).isEmpty()) {
-                importWhole(state, terms);
+                importWhole(state, options);
             }
         }
         if (plan.isWhole()) {
-            AccountImport accounts = new AccountImport(cluster, plan.point(), isOwnHistory(), importer);
+            AccountImport accounts = new AccountImport(cluster, plan.manifest(), isOwnHistory(), importer);
             accounts.addNotes(notes);
-            if (!terms.isDryRun()) {
+            if (!options.isDryRun()) {
                 accounts.run();
             }
         }
     }
 
-    private void importPositions(PortableState<?> state, ImportTerms terms) throws InterruptedException {
+    private void importPositions(PortableState<?> state, ImportTerms options) throws InterruptedException {
         if (!plan.hasGroups()) {
             noteLeftOutGroups(state);
             return;
@@ -151,13 +152,13 @@ final class StateImport {
             groups.addAll(running.find());
         }
         Parallel.forEach(groups, GROUPS_AT_ONCE, group -> {
-            ImportReport report = importPart(state, group, terms);
+            ImportReport report = importPart(state, group, options);
             heapBytes.addAndGet(report.heapBytes());
             if (report.entries() > 0) {
                 readers.add(group);
             }
         });
-        if (terms.isDryRun()) {
+        if (options.isDryRun()) {
             try {
                 state.checkRoom(heapBytes.get());
             } catch (RequestException e) {
@@ -168,7 +169,7 @@ final class StateImport {
     }
 
     private void noteLeftOutGroups(PortableState<?> state) throws InterruptedException {
-        Set<String> topics = plan.topics().stream().map(Point.Topic::name).collect(Collectors.toSet());
+        Set<String> topics = plan.topics().stream().map(Manifest.Topic::name).collect(Collectors.toSet());
         for (String group : partsOf(state).keySet()) {
             if (BackupContent.offsetsOf(read(state, group)).keySet().stream()
                     .anyMatch(partition -> topics.contains(partition.topic()))) {
@@ -180,14 +181,14 @@ final class StateImport {
         }
     }
 
-    private void importGroupSettings(ImportTerms terms) throws InterruptedException {
+    private void importGroupSettings(ImportTerms options) throws InterruptedException {
         for (PortableState<?> state : states.all()) {
             if (state.layout() instanceof StateLayout.OfGroups && plan.hasGroups()) {
                 List<String> groups = partsOf(state).keySet().stream()
                         .filter(group -> plan.isWhole() || (readers.contains(group) && !keepsSettings(group)))
                         .toList();
                 Parallel.forEach(groups, GROUPS_AT_ONCE, group -> {
-                    var _ = importPart(state, group, terms);
+                    var _ = importPart(state, group, options);
                 });
             }
         }
@@ -198,7 +199,7 @@ final class StateImport {
         return isOwnBackup() && cluster.image().groupConfigs().containsKey(group);
     }
 
-    private <S> void importWhole(PortableState<S> state, ImportTerms terms) throws InterruptedException {
+    private <S> void importWhole(PortableState<S> state, ImportTerms options) throws InterruptedException {
         S stored = read(state, PortableState.WHOLE);
         Optional<?> wanted = switch (stored) {
             case RegistryContent schemas -> wantedSchemas(schemas);
@@ -209,16 +210,16 @@ final class StateImport {
                 }
                 yield Optional.empty();
             }
-            case AclRules rules when plan.isWhole() -> Optional.of(wantedAcls(rules, terms));
+            case AclRules rules when plan.isWhole() -> Optional.of(wantedAcls(rules, options));
             default -> Optional.of(stored).filter(_ -> plan.isWhole());
         };
         if (wanted.isPresent()) {
             if (stored instanceof SourceAccess.Quotas && isOwnBackup()) {
-                state.importFrom(PortableState.WHOLE, stored, terms.dryRun()).findings().stream()
+                state.importFrom(PortableState.WHOLE, stored, options.dryRun()).findings().stream()
                         .filter(finding -> finding.kind() == Finding.Kind.DIFFERS)
                         .forEach(finding -> notes.add("Quotas reset to their backed-up limits", finding.item()));
             }
-            state.importFrom(PortableState.WHOLE, state.type().cast(wanted.get()), terms).findings().stream()
+            state.importFrom(PortableState.WHOLE, state.type().cast(wanted.get()), options).findings().stream()
                     // The registry mistakes the IDs in the cluster's own backup for another registry's.
                     .filter(finding -> finding.kind() != Finding.Kind.NOTE
                             || !(stored instanceof RegistryContent && isOwnBackup()))
@@ -227,7 +228,7 @@ final class StateImport {
     }
 
     /** The notes are stored before the ACLs, because a new leader that repeats the import would find no difference to report. */
-    private AclRules wantedAcls(AclRules stored, ImportTerms terms) throws InterruptedException {
+    private AclRules wantedAcls(AclRules stored, ImportTerms options) throws InterruptedException {
         SecurityImage here = cluster.image().security();
         ReturningAcls acls = ReturningAcls.of(stored.all().acls(), here, isOwnHistory());
         List<String> shown = here.acls().isEmpty()
@@ -237,7 +238,7 @@ final class StateImport {
                 ? List.of(
                         "The restore adds every ACL in the backup, including any that were later removed from the old cluster. Review them with 'gokafka acls list'.")
                 : bounded(acls.notes());
-        if (terms.isDryRun()) {
+        if (options.isDryRun()) {
             shown.forEach(notes::add);
         } else if (!shown.isEmpty()) {
             cluster.change(image -> RestoreDecisions.note(image, plan.request().id(), shown));
@@ -280,7 +281,7 @@ final class StateImport {
     }
 
     private boolean isOwnBackup() {
-        return plan.point().clusterId().equals(cluster.kernel().directory().publicClusterId());
+        return plan.manifest().clusterId().equals(cluster.kernel().directory().publicClusterId());
     }
 
     /** Whether the metadata has seen everything in the backup. After a recovery, it may be older than the backup. */
@@ -291,22 +292,22 @@ final class StateImport {
     }
 
     private Map<String, byte[]> partsOf(PortableState<?> state) {
-        return plan.point().states().getOrDefault(state.kind(), Map.of());
+        return plan.manifest().states().getOrDefault(state.kind(), Map.of());
     }
 
     private <S> S read(PortableState<S> state, String part) throws InterruptedException {
         return state.read(part, name -> Objects.requireNonNull(partsOf(state).get(name)));
     }
 
-    private <S> ImportReport importPart(PortableState<S> state, String group, ImportTerms terms)
+    private <S> ImportReport importPart(PortableState<S> state, String group, ImportTerms options)
             throws InterruptedException {
         Object stored = partsOf(state).containsKey(group) ? read(state, group) : new GroupOffsets(Map.of(), Set.of());
         Object wanted =
-                stored instanceof GroupOffsets offsets ? running.completed(group, offsets, terms, notes) : stored;
-        ImportReport report = state.importFrom(group, state.type().cast(wanted), terms);
+                stored instanceof GroupOffsets offsets ? running.completed(group, offsets, options, notes) : stored;
+        ImportReport report = state.importFrom(group, state.type().cast(wanted), options);
         for (Finding finding : report.findings()) {
             // Only the import itself knows that its topics are restored over running groups.
-            if (finding.kind() != Finding.Kind.OWN_POSITION || !plan.request().replaces() || !terms.isDryRun()) {
+            if (finding.kind() != Finding.Kind.OWN_POSITION || !plan.request().replaces() || !options.isDryRun()) {
                 judge(state, finding);
             }
         }

@@ -27,7 +27,7 @@ public final class Archive implements AutoCloseable {
     /** An alias for the newest backup. */
     public static final String LATEST = "latest";
 
-    private static final String POINTS = "points/";
+    private static final String MANIFESTS = "points/";
     private static final String UNFINISHED = "unfinished";
     private static final String TOPICS = "topics";
     private static final String DAMAGED = "damaged";
@@ -40,7 +40,7 @@ public final class Archive implements AutoCloseable {
     private final Limits limits;
 
     /** Caches the last manifest read, because restores and verifications request the same one repeatedly. */
-    private volatile SoftReference<@Nullable Point> lastRead = new SoftReference<>(null);
+    private volatile SoftReference<@Nullable Manifest> lastRead = new SoftReference<>(null);
 
     /** Takes ownership of an open store. */
     public Archive(ObjectStore store, String url, Limits limits) {
@@ -61,15 +61,16 @@ public final class Archive implements AutoCloseable {
 
     /** The key of a backup's manifest. */
     public static String keyOf(String backup) {
-        return POINTS + backup;
+        return MANIFESTS + backup;
     }
 
     /** The IDs of all backups, in ascending order. */
     public List<BackupId> ids() throws InterruptedException {
         List<BackupId> ids = new ArrayList<>();
         store.list(
-                POINTS,
-                point -> BackupId.parse(point.key().substring(POINTS.length())).ifPresent(ids::add));
+                MANIFESTS,
+                manifest -> BackupId.parse(manifest.key().substring(MANIFESTS.length()))
+                        .ifPresent(ids::add));
         return ids.stream().sorted().toList();
     }
 
@@ -90,62 +91,62 @@ public final class Archive implements AutoCloseable {
 
     /** Reads only the start of a manifest. */
     public Backup summary(BackupId id) throws InterruptedException {
-        return read(POINTS + id, PointCodec.HEAD_BYTES, PointCodec::summary);
+        return read(MANIFESTS + id, ManifestCodec.HEAD_BYTES, ManifestCodec::summary);
     }
 
     /** Reads a manifest from the store. */
-    public Point point(BackupId id) throws InterruptedException {
-        return read(POINTS + id, limits.maxPointBytes(), content -> {
-            if (content.remaining() == limits.maxPointBytes()) {
+    public Manifest manifest(BackupId id) throws InterruptedException {
+        return read(MANIFESTS + id, limits.maxManifestBytes(), content -> {
+            if (content.remaining() == limits.maxManifestBytes()) {
                 throw ObjectStoreException.refused(
                         "backup " + id + " is too large for this broker's memory: increase GOKAFKA_MEMORY");
             }
-            return PointCodec.decode(content)
-                    .filter(point -> point.summary().id().equals(id.toString()));
+            return ManifestCodec.decode(content)
+                    .filter(manifest -> manifest.summary().id().equals(id.toString()));
         });
     }
 
     /** Finds and reads a manifest, and caches it for {@link #remembered}. */
-    public Point load(String name) throws InterruptedException {
-        Point point = Uploaded.isMeant(name) ? new Uploaded(this).load(name) : point(find(name));
-        lastRead = new SoftReference<>(point);
-        return point;
+    public Manifest load(String name) throws InterruptedException {
+        Manifest manifest = UploadedBackup.isMeant(name) ? new UploadedBackup(this).load(name) : manifest(find(name));
+        lastRead = new SoftReference<>(manifest);
+        return manifest;
     }
 
     /** Like {@link #load}, but returns the cached manifest if it has this ID. */
-    public Point remembered(String id) throws InterruptedException {
-        Point last = lastRead.get();
+    public Manifest remembered(String id) throws InterruptedException {
+        Manifest last = lastRead.get();
         return last != null && last.summary().id().equals(id) ? last : load(id);
     }
 
     /** Completes a backup by writing its manifest. Returns false if another backup has the same ID. */
-    public boolean write(Point point) throws InterruptedException {
-        ByteBuffer content = PointCodec.encode(point);
-        if (content.remaining() >= limits.maxPointBytes()) {
+    public boolean write(Manifest manifest) throws InterruptedException {
+        ByteBuffer content = ManifestCodec.encode(manifest);
+        if (content.remaining() >= limits.maxManifestBytes()) {
             throw ObjectStoreException.refused(
                     "the backup's object list and state are too large for this broker's memory: increase GOKAFKA_MEMORY");
         }
-        return store.putIfAbsent(POINTS + point.summary().id(), content);
+        return store.putIfAbsent(MANIFESTS + manifest.summary().id(), content);
     }
 
     /** Deletes a backup's manifest, but not its objects. */
     public void delete(BackupId id) throws InterruptedException {
-        store.delete(POINTS + id);
+        store.delete(MANIFESTS + id);
     }
 
     /** The names and settings of the tiered topics, as a manifest without records; empty if it is missing or damaged. */
-    Optional<Point> tieredTopics() throws InterruptedException {
-        return find(TOPICS, limits.maxPointBytes(), PointCodec::decode);
+    Optional<Manifest> tieredTopics() throws InterruptedException {
+        return find(TOPICS, limits.maxManifestBytes(), ManifestCodec::decode);
     }
 
     /** Replaces the {@link #tieredTopics}. */
-    public void nameTieredTopics(Point topics) throws InterruptedException {
-        store.put(TOPICS, PointCodec.encode(topics));
+    public void nameTieredTopics(Manifest topics) throws InterruptedException {
+        store.put(TOPICS, ManifestCodec.encode(topics));
     }
 
     /** The objects that backups or scrubbing have found damaged. A listing does not show damage. */
     public Set<LogObject> damaged() throws InterruptedException {
-        return find(DAMAGED, limits.maxPointBytes(), LogCodec::decodeLoose).orElse(Set.of());
+        return find(DAMAGED, limits.maxManifestBytes(), LogCodec::decodeLoose).orElse(Set.of());
     }
 
     /** Replaces the {@link #damaged} objects. */
@@ -154,7 +155,7 @@ public final class Archive implements AutoCloseable {
     }
 
     /** Replaces the running backup's checkpoint. */
-    public void note(Unfinished uploads) throws InterruptedException {
+    public void note(UploadCheckpoint uploads) throws InterruptedException {
         store.put(UNFINISHED, uploads.encode());
     }
 
@@ -184,8 +185,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /** The checkpoint of the last interrupted backup; empty if it is missing or damaged. */
-    public Optional<Unfinished> unfinished() throws InterruptedException {
-        return find(UNFINISHED, limits.maxPointBytes(), Unfinished::decode);
+    public Optional<UploadCheckpoint> unfinished() throws InterruptedException {
+        return find(UNFINISHED, limits.maxManifestBytes(), UploadCheckpoint::decode);
     }
 
     /** The ID in the key of a backup object or tiered object. */
@@ -216,7 +217,7 @@ public final class Archive implements AutoCloseable {
     private <T> T read(String key, int maxBytes, Function<ByteBuffer, Optional<T>> parse) throws InterruptedException {
         Optional<T> found = find(key, maxBytes, parse);
         if (found.isEmpty()) {
-            throw lacks(key, store.read(key, 0, 1).isEmpty() ? "missing" : "damaged");
+            throw unreadable(key, store.read(key, 0, 1).isEmpty() ? "missing" : "damaged");
         }
         return found.get();
     }
@@ -234,7 +235,7 @@ public final class Archive implements AutoCloseable {
     }
 
     /** The exception for an object that is "missing" or "damaged". */
-    public ObjectStoreException lacks(String key, String how) {
+    public ObjectStoreException unreadable(String key, String how) {
         return ObjectStoreException.refused("object " + key + " in " + url + " is " + how
                 + ": replace it with an intact copy, or use another backup");
     }

@@ -6,7 +6,7 @@ package io.gokafka.broker.feature.backups.store;
  * @param transfers the number of partitions uploaded or verified concurrently
  * @param transferBytes the memory budget for log objects
  */
-public record Limits(int transfers, int transferBytes, int maxPointBytes) {
+public record Limits(int transfers, int transferBytes, int maxManifestBytes) {
     /** The concurrency for calls that transfer no records. */
     public static final int SMALL_CALLS = 8;
 

@@ -29,11 +29,11 @@ final class LogCodec {
                 out.text(each.partition().topic().toString())
                         .number(each.partition().partition()),
                 List.of(each)));
-        return PointCodec.sections(LOOSE_MAGIC, List.of(out.toBytes()));
+        return ManifestCodec.sections(LOOSE_MAGIC, List.of(out.toBytes()));
     }
 
     static Optional<Set<LogObject>> decodeLoose(ByteBuffer content) {
-        return PointCodec.firstSection(LOOSE_MAGIC, content.duplicate()).map(in -> {
+        return ManifestCodec.firstSection(LOOSE_MAGIC, content.duplicate()).map(in -> {
             Set<LogObject> all = new LinkedHashSet<>();
             for (int left = in.length(); left > 0; left--) {
                 all.addAll(entries(new PartitionKey(UUID.fromString(in.text()), in.integer()), in));
@@ -42,13 +42,13 @@ final class LogCodec {
         });
     }
 
-    static void write(ByteWriter out, Point.Log log) {
+    static void write(ByteWriter out, Manifest.Log log) {
         write(out.number(log.start()).number(log.end()), log.tiered());
         write(out, log.own());
     }
 
-    static Point.Log log(PartitionKey partition, ByteReader in) {
-        return new Point.Log(in.number(), in.number(), entries(partition, in), entries(partition, in));
+    static Manifest.Log log(PartitionKey partition, ByteReader in) {
+        return new Manifest.Log(in.number(), in.number(), entries(partition, in), entries(partition, in));
     }
 
     static void write(ByteWriter out, List<LogObject> entries) {

@@ -98,7 +98,7 @@ public final class LogContent {
     static ByteBuffer list(List<LogObject> entries) {
         ByteWriter out = new ByteWriter();
         LogCodec.write(out, entries);
-        return PointCodec.sections(LIST_MAGIC, List.of(out.toBytes()));
+        return ManifestCodec.sections(LIST_MAGIC, List.of(out.toBytes()));
     }
 
     /** The entries of a list or a tiered storage index; empty if the bytes differ from what was uploaded. */
@@ -107,7 +107,7 @@ public final class LogContent {
             return Optional.empty();
         }
         if (list.tiered().isEmpty()) {
-            return PointCodec.firstSection(LIST_MAGIC, content.duplicate())
+            return ManifestCodec.firstSection(LIST_MAGIC, content.duplicate())
                     .map(in -> LogCodec.entries(list.partition(), in));
         }
         byte[] bytes = new byte[content.remaining()];

@@ -41,7 +41,7 @@ public final class NeededObjects {
     public void add(List<BackupId> all) throws InterruptedException {
         for (BackupId id : all) {
             if (!backups.contains(id)) {
-                archive.point(id).objects().forEach(this::note);
+                archive.manifest(id).objects().forEach(this::note);
                 backups.add(id);
             }
         }

@@ -31,7 +31,7 @@ public record ObjectTree(Archive archive) {
 
     /** The entries of a list. Fails when the list is missing or damaged. */
     public List<LogObject> children(LogObject list) throws InterruptedException {
-        return archive.findEntries(list).orElseThrow(() -> archive.lacks(list.key(), "missing or damaged"));
+        return archive.findEntries(list).orElseThrow(() -> archive.unreadable(list.key(), "missing or damaged"));
     }
 
     /** Visits the data objects that end after an offset, in offset order. */
@@ -113,8 +113,8 @@ public record ObjectTree(Archive archive) {
     }
 
     /** See {@link #missing(Stream)}. */
-    public List<LogObject> missing(Point.Topic topic) throws InterruptedException {
-        return missing(Point.objectsOf(List.of(topic)));
+    public List<LogObject> missing(Manifest.Topic topic) throws InterruptedException {
+        return missing(Manifest.objectsOf(List.of(topic)));
     }
 
     /**

@@ -27,7 +27,7 @@ final class UploadedLog {
     private final List<LogObject> objects = new ArrayList<>();
     private final Map<Long, LogObject> indexesByEnd = new HashMap<>();
     private boolean hasTwoHistories;
-    private Optional<String> lack = Optional.empty();
+    private Optional<String> omission = Optional.empty();
 
     UploadedLog(PartitionKey key) {
         this.key = key;
@@ -74,11 +74,11 @@ final class UploadedLog {
     }
 
     /** What is missing from the result of {@link #after}, phrased as the end of a sentence about the partition. */
-    Optional<String> lack() {
-        return lack;
+    Optional<String> omission() {
+        return omission;
     }
 
-    Point.Log after(Point.Log base) {
+    Manifest.Log after(Manifest.Log base) {
         List<LogObject> later = objects.stream()
                 .filter(each -> each.end() > base.end())
                 .sorted(Comparator.comparingLong(LogObject::from)
@@ -88,7 +88,7 @@ final class UploadedLog {
             return base;
         }
         if (hasTwoHistories) {
-            lack = Optional.of("is missing offsets from " + base.end()
+            omission = Optional.of("is missing offsets from " + base.end()
                     + " onward because it has objects from both before and after a recovery");
             return base;
         }
@@ -98,8 +98,8 @@ final class UploadedLog {
         long next = Math.max(start, base.end());
         List<LogObject> chain = new ArrayList<>();
         for (LogObject object : later) {
-            if (object.from() > next && lack.isEmpty()) {
-                lack = Optional.of("is missing offsets " + next + " to " + (object.from() - 1)
+            if (object.from() > next && omission.isEmpty()) {
+                omission = Optional.of("is missing offsets " + next + " to " + (object.from() - 1)
                         + " because their objects were lost or deleted by retention");
             }
             if (object.end() > next) {
@@ -108,7 +108,7 @@ final class UploadedLog {
                 useIndex(chain);
             }
         }
-        return new Point.Log(
+        return new Manifest.Log(
                 start,
                 next,
                 base.tiered(),

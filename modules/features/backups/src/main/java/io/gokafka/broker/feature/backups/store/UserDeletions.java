@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * When users were last deleted, so that a restore does not revive their old certificates and tokens. The times are stored among a {@link
- * Point}'s states, where the previous release ignores them. Pure.
+ * Manifest}'s states, where the previous release ignores them. Pure.
  */
 public final class UserDeletions {
     private static final String KIND = "user-deletions";
@@ -25,9 +25,9 @@ public final class UserDeletions {
     }
 
     /** The times in a backup, in epoch milliseconds by user. */
-    public static Map<String, Long> of(Point point) {
+    public static Map<String, Long> of(Manifest manifest) {
         Map<String, Long> deletions = new TreeMap<>();
-        byte[] stored = point.states().getOrDefault(KIND, Map.of()).get(PortableState.WHOLE);
+        byte[] stored = manifest.states().getOrDefault(KIND, Map.of()).get(PortableState.WHOLE);
         if (stored != null) {
             ByteReader in = new ByteReader(stored);
             for (int left = in.length(); left > 0; left--) {

@@ -11,9 +11,9 @@ import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.NeededObjects;
-import io.gokafka.broker.feature.backups.store.Point;
-import io.gokafka.broker.feature.backups.store.Unfinished;
+import io.gokafka.broker.feature.backups.store.UploadCheckpoint;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -58,27 +58,27 @@ final class LongHistoryTest {
         return new Archives(_ -> history, "invented://store", Limits.ofHeap(DEFAULT_HEAP));
     }
 
-    private record Made(Point.Topic topic, List<LogObject> lost) {}
+    private record Made(Manifest.Topic topic, List<LogObject> lost) {}
 
     private static Made backUp(InventedHistory history) throws InterruptedException {
         Archives archives = archives(history);
         Archive archive = archives.own();
-        Predecessor before = Predecessor.in(archive, 0);
-        StoredLogs stored = new StoredLogs(archive, new Unfinished(before.id(), 0, before.logs()));
+        PreviousBackup before = PreviousBackup.in(archive, 0);
+        StoredLogs stored = new StoredLogs(archive, new UploadCheckpoint(before.id(), 0, before.logs()));
         if (before.isAuditDue()) {
             stored.forgetMissing();
         }
-        Uploads uploads = new Uploads(archives, stored, new Uploads.Terms(1, false, before.isAuditDue()));
+        Uploads uploads = new Uploads(archives, stored, new Uploads.Options(1, false, before.isAuditDue()));
         uploads.upload(Map.of(new BrokerId("one"), history.logs()), history);
         List<LogObject> lost = uploads.finish(history.logs(), () -> {});
-        Point.Topic topic = new Point.Topic(
+        Manifest.Topic topic = new Manifest.Topic(
                 "events",
                 InventedHistory.TOPIC,
                 1,
                 Map.of(),
                 history.logs().stream().map(uploads::logOf).toList());
         Backup summary = new Backup(BackupId.after(archive.ids(), 0).toString(), 0, 1, topic.bytes(), 0, 0);
-        assertTrue(archive.write(new Point(summary, "cluster", 16, List.of(topic), Map.of(), Map.of(), Map.of())));
+        assertTrue(archive.write(new Manifest(summary, "cluster", 16, List.of(topic), Map.of(), Map.of(), Map.of())));
         return new Made(topic, lost);
     }
 

@@ -8,8 +8,8 @@ import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.backups.store.LogContent;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
-import io.gokafka.broker.feature.backups.store.Unfinished;
+import io.gokafka.broker.feature.backups.store.Manifest;
+import io.gokafka.broker.feature.backups.store.UploadCheckpoint;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,7 +38,7 @@ final class ScrubTest {
     private final InventedHistory store;
     private final Archives archives;
     private final Archive archive;
-    private final Map<PartitionKey, Point.Log> logs = new HashMap<>();
+    private final Map<PartitionKey, Manifest.Log> logs = new HashMap<>();
 
     ScrubTest(@TempDir Path folder) throws IOException, InterruptedException {
         file = FileChannel.open(
@@ -57,7 +57,7 @@ final class ScrubTest {
             }
             logs.put(
                     key(partition),
-                    new Point.Log(0, OBJECTS, List.of(), archive.tree().fold(objects, 0, 1)));
+                    new Manifest.Log(0, OBJECTS, List.of(), archive.tree().fold(objects, 0, 1)));
         }
     }
 
@@ -93,7 +93,7 @@ final class ScrubTest {
     }
 
     private LogObject secondListOf(int partition) {
-        return logs.getOrDefault(key(partition), Point.Log.EMPTY).own().get(1);
+        return logs.getOrDefault(key(partition), Manifest.Log.EMPTY).own().get(1);
     }
 
     @ParameterizedTest
@@ -119,7 +119,7 @@ final class ScrubTest {
     void theNextBackupKeepsOnlyWhatPrecedesTheDamage() throws InterruptedException {
         LogObject alreadyReplaced = new LogObject(key(0), 5, 6, 1, 999, 1, 0, 0);
         archive.noteDamaged(Set.of(alreadyReplaced, corrupt(objectAt(1, 40)), corrupt(secondListOf(2))));
-        StoredLogs stored = new StoredLogs(archive, new Unfinished("", 0, logs));
+        StoredLogs stored = new StoredLogs(archive, new UploadCheckpoint("", 0, logs));
 
         stored.forgetDamaged();
 
@@ -137,8 +137,8 @@ final class ScrubTest {
         assertEquals(Duration.ofSeconds(8), ScrubCursor.interval(fullObjects(1_000_000)));
     }
 
-    private static Map<PartitionKey, Point.Log> fullObjects(int count) {
+    private static Map<PartitionKey, Manifest.Log> fullObjects(int count) {
         LogObject full = new LogObject(key(0), 0, 1, 1, 1, (int) ScrubCursor.BYTES_PER_STEP, 0, 0);
-        return Map.of(key(0), new Point.Log(0, 1, List.of(), Collections.nCopies(count, full)));
+        return Map.of(key(0), new Manifest.Log(0, 1, List.of(), Collections.nCopies(count, full)));
     }
 }

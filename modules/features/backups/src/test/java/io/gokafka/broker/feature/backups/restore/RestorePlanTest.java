@@ -9,7 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.HashMap;
@@ -34,8 +34,8 @@ final class RestorePlanTest {
                 .toList();
         Map<String, String> configs = new HashMap<>(local);
         configs.putAll(Map.of("retention.ms", "-1", "segment.bytes", Long.toString(SEGMENT_BYTES)));
-        Point.Topic topic =
-                new Point.Topic("events", partition.topic(), 3, configs, List.of(new Point.Log(0, 10, objects)));
+        Manifest.Topic topic =
+                new Manifest.Topic("events", partition.topic(), 3, configs, List.of(new Manifest.Log(0, 10, objects)));
         return RestorePlan.diskBytes(topic, configs, NOW);
     }
 
@@ -56,8 +56,9 @@ final class RestorePlanTest {
 
     @Test
     void aScheduleTopicUnderANewNameIsPaused() {
-        Point.Topic topic = new Point.Topic("later", new UUID(1, 2), 1, Map.of("schedule.target", "mails"), List.of());
-        Point point = new Point(
+        Manifest.Topic topic =
+                new Manifest.Topic("later", new UUID(1, 2), 1, Map.of("schedule.target", "mails"), List.of());
+        Manifest manifest = new Manifest(
                 new Backup("8", 0, 1, 0, 0, 0),
                 "cluster",
                 17,
@@ -70,7 +71,7 @@ final class RestorePlanTest {
         for (String newName : List.of("", "before")) {
             RestoreBackup request = new RestoreBackup(
                     new UUID(3, 4), "8", "", List.of("later"), newName, 0, false, false, List.of(), false, false);
-            Map<String, String> configs = RestorePlan.of(request, point)
+            Map<String, String> configs = RestorePlan.of(request, manifest)
                     .creation(topic, ClusterImage.EMPTY, false)
                     .configs();
             assertEquals(newName.isEmpty() ? null : "true", configs.get("schedule.paused"));
@@ -78,20 +79,20 @@ final class RestorePlanTest {
     }
 
     private static RestorePlan ofPartial(List<String> topics, List<String> excluded, boolean skipsMissing) {
-        Point point = new Point(
+        Manifest manifest = new Manifest(
                 new Backup("8", 0, 1, 0, 0, 0),
                 "cluster",
                 16,
-                List.of(new Point.Topic("whole", new UUID(1, 2), 1, Map.of(), List.of())),
+                List.of(new Manifest.Topic("whole", new UUID(1, 2), 1, Map.of(), List.of())),
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                List.of(new Point.Lack("offline", "topic 'offline' had no leader", "7")),
+                List.of(new Manifest.Omission("offline", "topic 'offline' had no leader", "7")),
                 List.of());
         RestorePlan plan = RestorePlan.of(
                 new RestoreBackup(new UUID(3, 4), "8", "", topics, "", 0, false, false, excluded, skipsMissing, false),
-                point);
-        plan.checkLacks();
+                manifest);
+        plan.checkOmissions();
         return plan;
     }
 
@@ -102,7 +103,7 @@ final class RestorePlanTest {
                     .failure()
                     .message();
             assertTrue(message.contains("'offline' had no leader (last included in backup 7)"), message);
-            assertEquals(1, ofPartial(topics, List.of(), true).lacks().size());
+            assertEquals(1, ofPartial(topics, List.of(), true).omissions().size());
         }
         assertEquals(1, ofPartial(List.of("whole"), List.of(), false).topics().size());
         assertEquals(1, ofPartial(List.of(), List.of("offline"), false).topics().size());

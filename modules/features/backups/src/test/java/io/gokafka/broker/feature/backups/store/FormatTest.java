@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 final class FormatTest {
     private static final PartitionKey LOG = new PartitionKey(new UUID(1, 2), 0);
     private static final LogObject OBJECT = new LogObject(LOG, 3, 9, 7, -2, 36, 5, 1L << 32);
-    private static final Point POINT = new Point(
+    private static final Manifest MANIFEST = new Manifest(
             new Backup("42-20261230T045000Z", 1_798_606_200_000L, 1, 36, 36, 12),
             "cluster",
             14,
-            List.of(new Point.Topic(
+            List.of(new Manifest.Topic(
                     "orders",
                     LOG.topic(),
                     3,
                     Map.of("retention.ms", "-1"),
-                    List.of(new Point.Log(4, 9, List.of(OBJECT))))),
+                    List.of(new Manifest.Log(4, 9, List.of(OBJECT))))),
             Map.of("min.insync.replicas", "2"),
             Map.of("deleted", List.of()),
             Map.of("offsets", Map.of()));
@@ -40,7 +40,7 @@ final class FormatTest {
 
     @Test
     void formatOneIsReadable() {
-        assertEquals(Optional.of(POINT), PointCodec.decode(BYTES));
+        assertEquals(Optional.of(MANIFEST), ManifestCodec.decode(BYTES));
     }
 
     @Test
@@ -49,18 +49,18 @@ final class FormatTest {
                 "474b425000000019f21905bd0424312d3230323631323330543034353030305a02020406080000004b88cc82e602631e02027448"
                         + "30303030303030302d303030302d303030312d303030302d3030303030303030303030320600020012020006020406080a0c0e100002060c0e03480a8080808020000000";
         LogObject tiered = LogObject.of(LOG, new TieredObject(0, 3, 1, 2, 3, 4, 5, 6, 7, 8, 0));
-        Point.Log log = new Point.Log(0, 9, List.of(tiered), List.of(OBJECT));
-        Point expected = new Point(
+        Manifest.Log log = new Manifest.Log(0, 9, List.of(tiered), List.of(OBJECT));
+        Manifest expected = new Manifest(
                 new Backup("1-20261230T045000Z", 1, 1, 2, 3, 4),
                 "c",
                 15,
-                List.of(new Point.Topic("t", LOG.topic(), 3, Map.of(), List.of(log))),
+                List.of(new Manifest.Topic("t", LOG.topic(), 3, Map.of(), List.of(log))),
                 Map.of(),
                 Map.of(),
                 Map.of());
         assertEquals(
                 Optional.of(expected),
-                PointCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
+                ManifestCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
     }
 
     @Test
@@ -75,12 +75,12 @@ final class FormatTest {
     }
 
     @Test
-    void everyFlippedBitAndEveryCutOfAPointIsFound() {
+    void everyFlippedBitAndEveryCutOfAManifestIsFound() {
         for (int bit = 0; bit < 8 * BYTES.limit(); bit++) {
             byte[] damaged = BYTES.array().clone();
             damaged[bit / 8] ^= (byte) (1 << bit % 8);
-            assertEquals(Optional.empty(), PointCodec.decode(ByteBuffer.wrap(damaged)), "bit " + bit);
-            assertEquals(Optional.empty(), PointCodec.decode(BYTES.slice(0, bit / 8)), "length " + bit / 8);
+            assertEquals(Optional.empty(), ManifestCodec.decode(ByteBuffer.wrap(damaged)), "bit " + bit);
+            assertEquals(Optional.empty(), ManifestCodec.decode(BYTES.slice(0, bit / 8)), "length " + bit / 8);
         }
     }
 
@@ -101,33 +101,34 @@ final class FormatTest {
     }
 
     @Test
-    void aPartialPointWithListsHasTheBytesOfFormatThree() {
+    void aPartialManifestWithListsHasTheBytesOfFormatThree() {
         LogObject index = LogObject.of(LOG, new TieredObject(0, 3, 1, 2, 3, 4, 5, 6, 7, 8, 64));
         LogObject list = new LogObject(
                 LOG, 9, 90, 7, 11, 12, 13, 14, Optional.empty(), Optional.of(new LogObject.Listing(1, 32, 15, 16, 17)));
-        Point point = new Point(
+        Manifest manifest = new Manifest(
                 new Backup("1-20261230T045000Z", 1, 1, 2, 3, 4, true),
                 "c",
                 16,
-                List.of(new Point.Topic(
+                List.of(new Manifest.Topic(
                         "t",
                         LOG.topic(),
                         3,
                         Map.of(),
-                        List.of(new Point.Log(0, 90, List.of(index), List.of(OBJECT, list))))),
+                        List.of(new Manifest.Log(0, 90, List.of(index), List.of(OBJECT, list))))),
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                List.of(new Point.Lack("u", "why", "0")),
+                List.of(new Manifest.Omission("u", "why", "0")),
                 List.of("v"));
         String bytes =
                 "474b42500000001ae5d40ca70624312d3230323631323330543034353030305a0202040608020000006a89f7b73302632002"
                         + "02744830303030303030302d303030302d303030312d303030302d30303030303030303030303206000200b4010202020006"
                         + "020406080a0c0e1080010400060c0e03480a80808080200402401e202212a2010e16181a1c000000020275067768790230020276";
 
-        assertEquals(bytes, HexFormat.of().formatHex(PointCodec.encode(point).array()));
         assertEquals(
-                Optional.of(point),
-                PointCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
+                bytes, HexFormat.of().formatHex(ManifestCodec.encode(manifest).array()));
+        assertEquals(
+                Optional.of(manifest),
+                ManifestCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
     }
 }

@@ -23,7 +23,7 @@ final class UploadedLogTest {
     }
 
     private List<String> ranges() {
-        return uploaded.after(Point.Log.EMPTY).objects().stream()
+        return uploaded.after(Manifest.Log.EMPTY).objects().stream()
                 .map(each -> each.from() + "-" + each.end())
                 .toList();
     }
@@ -35,7 +35,7 @@ final class UploadedLogTest {
         add(20, 30, 3, false);
         add(5, 20, 4, false);
         assertEquals(List.of("5-20", "20-30"), ranges());
-        assertEquals(Optional.empty(), uploaded.lack());
+        assertEquals(Optional.empty(), uploaded.omission());
     }
 
     @Test
@@ -46,7 +46,7 @@ final class UploadedLogTest {
         add(0, 64, 200, true);
         add(64, 128, 201, true);
         assertEquals(List.of("0-64", "64-65"), ranges().subList(0, 2));
-        assertTrue(uploaded.lack().orElseThrow().startsWith("is missing offsets 100 to 100"));
+        assertTrue(uploaded.omission().orElseThrow().startsWith("is missing offsets 100 to 100"));
     }
 
     @Test
@@ -54,7 +54,7 @@ final class UploadedLogTest {
         add(0, 10, 1, false);
         uploaded.add(new ObjectStore.Listed(LOG.prefix() + "held", 5));
         assertEquals(List.of(), ranges());
-        assertTrue(uploaded.lack().isPresent());
+        assertTrue(uploaded.omission().isPresent());
     }
 
     @Test

@@ -13,8 +13,8 @@ import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Parallel;
-import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.partition.write.CopiedBatch;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
@@ -26,18 +26,18 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Lists and verifies the backups in a store. Serves one request, and blocks. */
-record BackupReading(Archives archives, Archive archive) {
+record BackupReader(Archives archives, Archive archive) {
 
     ListBackups.Result list() throws InterruptedException {
         Map<BackupId, Backup> backups = new ConcurrentSkipListMap<>();
-        List<String> problems = lacks(archive.ids(), Limits.SMALL_CALLS, id -> backups.put(id, archive.summary(id)));
+        List<String> problems = readAll(archive.ids(), Limits.SMALL_CALLS, id -> backups.put(id, archive.summary(id)));
         return new ListBackups.Result(List.copyOf(backups.values()), problems);
     }
 
     /** The first request rereads the manifest from the store, bypassing this broker's cache. */
     VerifyBackup.Result verify(VerifyBackup request) throws InterruptedException {
-        Point point = request.from() == 0 ? archive.load(request.backup()) : archive.remembered(request.backup());
-        List<LogObject> all = point.objects().toList();
+        Manifest manifest = request.from() == 0 ? archive.load(request.backup()) : archive.remembered(request.backup());
+        List<LogObject> all = manifest.objects().toList();
         int count = Math.toIntExact(LogObject.countOf(all));
         if (request.from() < 0 || request.from() > count) {
             throw new RequestException(
@@ -48,17 +48,17 @@ record BackupReading(Archives archives, Archive archive) {
         range.add(all);
         List<String> problems = new ArrayList<>();
         if (request.from() == 0) {
-            point.lacks().forEach(lack -> problems.add("the backup is partial: " + lack.text()));
+            manifest.omissions().forEach(omission -> problems.add("the backup is partial: " + omission.text()));
         }
-        problems.addAll(lacks(range.objects(), archives.limits().transfers(), object -> verifyIn(point, object)));
-        return new VerifyBackup.Result(point.summary(), range.next(), count, range.bytesBeforeNext(), problems);
+        problems.addAll(readAll(range.objects(), archives.limits().transfers(), object -> verifyIn(manifest, object)));
+        return new VerifyBackup.Result(manifest.summary(), range.next(), count, range.bytesBeforeNext(), problems);
     }
 
-    private void verifyIn(Point point, LogObject object) throws InterruptedException {
+    private void verifyIn(Manifest manifest, LogObject object) throws InterruptedException {
         try {
             var _ = archives.transfer(object.size(), () -> verify(object));
         } catch (ObjectStoreException e) {
-            String topic = point.topics().stream()
+            String topic = manifest.topics().stream()
                     .filter(each -> each.id().equals(object.partition().topic()))
                     .findAny()
                     .orElseThrow()
@@ -74,7 +74,7 @@ record BackupReading(Archives archives, Archive archive) {
     /** Checks what a restore would check. */
     private boolean verify(LogObject object) throws InterruptedException {
         if (object.isList()) {
-            throw archive.lacks(object.key(), "missing or damaged");
+            throw archive.unreadable(object.key(), "missing or damaged");
         }
         try {
             for (RecordBatch batch : archive.batches(object)) {
@@ -82,7 +82,7 @@ record BackupReading(Archives archives, Archive archive) {
             }
             return true;
         } catch (InvalidBatchException e) {
-            throw archive.lacks(object.key(), "damaged (" + e.getMessage() + ")");
+            throw archive.unreadable(object.key(), "damaged (" + e.getMessage() + ")");
         }
     }
 
@@ -90,7 +90,7 @@ record BackupReading(Archives archives, Archive archive) {
      * Reads the objects and describes each one that the store rejects. An unresponsive store fails the whole call, since that says nothing
      * about an object.
      */
-    private static <T> List<String> lacks(List<T> items, int atOnce, ClusterCaller.Action<T> read)
+    private static <T> List<String> readAll(List<T> items, int atOnce, ClusterCaller.Action<T> read)
             throws InterruptedException {
         Set<String> problems = new ConcurrentSkipListSet<>();
         Parallel.forEach(items, atOnce, item -> {

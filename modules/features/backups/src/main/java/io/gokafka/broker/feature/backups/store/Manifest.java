@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * @param settings the cluster-wide dynamic settings
  * @param users credentials by username; empty for a user whose deletion is remembered
  * @param states the exported parts of each feature's state, by kind
- * @param lacks what a partial backup is missing
+ * @param omissions what a partial backup is missing
  * @param excluded the topics that a setting excluded
  */
-public record Point(
+public record Manifest(
         Backup summary,
         String clusterId,
         int level,
@@ -26,10 +26,10 @@ public record Point(
         Map<String, String> settings,
         Map<String, List<ScramCredential>> users,
         Map<String, Map<String, byte[]>> states,
-        List<Lack> lacks,
+        List<Omission> omissions,
         List<String> excluded) {
     /** A manifest without omissions or exclusions. */
-    public Point(
+    public Manifest(
             Backup summary,
             String clusterId,
             int level,
@@ -48,7 +48,7 @@ public record Point(
      * @param lastBackup the ID of the newest backup without this omission, or empty if there is none. Cleanup keeps that backup for as long
      *     as the omission lasts
      */
-    public record Lack(String topic, String text, String lastBackup) {}
+    public record Omission(String topic, String text, String lastBackup) {}
 
     /** A topic, with a log for each partition. */
     public record Topic(String name, UUID id, int replicationFactor, Map<String, String> configs, List<Log> logs) {

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  *
  * <p>Threading: not thread-safe; single use; blocks. Throws {@link ObjectStoreException} and {@code UNKNOWN_BACKUP}.
  */
-public final class Uploaded {
+public final class UploadedBackup {
     private static final String NAME = "uploaded";
 
     /**
@@ -46,10 +46,10 @@ public final class Uploaded {
     private static final int MAX_RENAMED_LENGTH = 200;
 
     private final Archive archive;
-    private final Map<UUID, Point.Topic> topics = new LinkedHashMap<>();
-    private final Queue<Point.Lack> lacks = new ConcurrentLinkedQueue<>();
+    private final Map<UUID, Manifest.Topic> topics = new LinkedHashMap<>();
+    private final Queue<Manifest.Omission> omissions = new ConcurrentLinkedQueue<>();
 
-    Uploaded(Archive archive) {
+    UploadedBackup(Archive archive) {
         this.archive = archive;
     }
 
@@ -64,34 +64,34 @@ public final class Uploaded {
         return parts.matches() ? Optional.ofNullable(parts.group(2)) : Optional.of(id);
     }
 
-    Point load(String name) throws InterruptedException {
+    Manifest load(String name) throws InterruptedException {
         Optional<String> baseId = name.equals(NAME)
                 ? archive.ids().reversed().stream().findFirst().map(BackupId::toString)
                 : storedBackupOf(name);
-        Optional<Point> catalog = archive.tieredTopics();
-        Point base = baseId.isPresent() ? archive.point(archive.find(baseId.get())) : withoutTopics(catalog);
+        Optional<Manifest> catalog = archive.tieredTopics();
+        Manifest base = baseId.isPresent() ? archive.manifest(archive.find(baseId.get())) : withoutTopics(catalog);
         base.topics().forEach(topic -> topics.put(topic.id(), topic));
-        lacks.addAll(base.lacks());
+        omissions.addAll(base.omissions());
         (catalog.isPresent() ? catalog.get().topics() : unnamedTopics()).forEach(this::add);
         if (topics.isEmpty() && baseId.isEmpty()) {
             throw new RequestException(
                     ErrorCode.UNKNOWN_BACKUP, archive.url() + " contains no backups or tiered topics: check the URL");
         }
         String id = idFor(name, baseId);
-        List<Point.Topic> continued = new ArrayList<>();
-        for (Point.Topic topic : topics.values()) {
+        List<Manifest.Topic> continued = new ArrayList<>();
+        for (Manifest.Topic topic : topics.values()) {
             continued.add(Tiering.isOnIn(topic.configs()) ? continued(topic) : topic);
         }
         Backup summary = new Backup(
                 id,
                 base.summary().time(),
                 continued.size(),
-                continued.stream().mapToLong(Point.Topic::bytes).sum(),
+                continued.stream().mapToLong(Manifest.Topic::bytes).sum(),
                 0,
                 0,
-                !lacks.isEmpty());
-        Set<String> names = continued.stream().map(Point.Topic::name).collect(Collectors.toSet());
-        return new Point(
+                !omissions.isEmpty());
+        Set<String> names = continued.stream().map(Manifest.Topic::name).collect(Collectors.toSet());
+        return new Manifest(
                 summary,
                 base.clusterId(),
                 base.level(),
@@ -99,17 +99,17 @@ public final class Uploaded {
                 base.settings(),
                 base.users(),
                 base.states(),
-                List.copyOf(lacks),
+                List.copyOf(omissions),
                 base.excluded().stream().filter(each -> !names.contains(each)).toList());
     }
 
-    private static Point withoutTopics(Optional<Point> catalog) {
-        return new Point(
-                catalog.map(Point::summary).orElse(new Backup("", 0, 0, 0, 0, 0)),
-                catalog.map(Point::clusterId).orElse(""),
+    private static Manifest withoutTopics(Optional<Manifest> catalog) {
+        return new Manifest(
+                catalog.map(Manifest::summary).orElse(new Backup("", 0, 0, 0, 0, 0)),
+                catalog.map(Manifest::clusterId).orElse(""),
                 FeatureLevel.BASE.number(),
                 List.of(),
-                catalog.map(Point::settings).orElse(Map.of()),
+                catalog.map(Manifest::settings).orElse(Map.of()),
                 Map.of(),
                 Map.of());
     }
@@ -133,7 +133,7 @@ public final class Uploaded {
     }
 
     /** For a store without a topic catalog. Each topic is named after its ID, and retains all records. */
-    private List<Point.Topic> unnamedTopics() throws InterruptedException {
+    private List<Manifest.Topic> unnamedTopics() throws InterruptedException {
         Map<UUID, Integer> partitions = new TreeMap<>();
         archive.objects()
                 .list(
@@ -142,7 +142,7 @@ public final class Uploaded {
                                 .ifPresent(log -> partitions.merge(log.topic(), log.partition() + 1, Math::max)));
         return partitions.entrySet().stream()
                 .map(each -> {
-                    Point.Topic known = topics.get(each.getKey());
+                    Manifest.Topic known = topics.get(each.getKey());
                     Map<String, String> configs = new TreeMap<>(
                             known == null
                                     ? Map.of("retention.ms", "-1", "local.retention.ms", "3600000")
@@ -150,48 +150,49 @@ public final class Uploaded {
                     if (!configs.getOrDefault("cleanup.policy", "").contains("compact")) {
                         configs.put(Tiering.ENABLE, "true");
                     }
-                    return new Point.Topic(
+                    return new Manifest.Topic(
                             "topic-" + each.getKey(),
                             each.getKey(),
                             known == null ? DEFAULT_FACTOR : known.replicationFactor(),
                             configs,
-                            Collections.nCopies(each.getValue(), Point.Log.EMPTY));
+                            Collections.nCopies(each.getValue(), Manifest.Log.EMPTY));
                 })
                 .toList();
     }
 
     /** If two topics share a name, the backup's keeps it, because the group offsets refer to that topic. */
-    private void add(Point.Topic tiered) {
-        Point.Topic known = topics.get(tiered.id());
-        List<Point.Log> logs = new ArrayList<>(known == null ? List.of() : known.logs());
-        logs.addAll(Collections.nCopies(Math.max(0, tiered.logs().size() - logs.size()), Point.Log.EMPTY));
+    private void add(Manifest.Topic tiered) {
+        Manifest.Topic known = topics.get(tiered.id());
+        List<Manifest.Log> logs = new ArrayList<>(known == null ? List.of() : known.logs());
+        logs.addAll(Collections.nCopies(Math.max(0, tiered.logs().size() - logs.size()), Manifest.Log.EMPTY));
         String name = known == null ? tiered.name() : known.name();
         if (known == null
                 && topics.values().stream().anyMatch(other -> other.name().equals(tiered.name()))) {
             name = name.substring(0, Math.min(name.length(), MAX_RENAMED_LENGTH)) + "-" + tiered.id();
-            lacks.add(new Point.Lack(
+            omissions.add(new Manifest.Omission(
                     tiered.name(),
                     "topic '" + tiered.name() + "' was re-created after the backup; its new records are in topic '"
                             + name + "'",
                     ""));
         }
-        topics.put(tiered.id(), new Point.Topic(name, tiered.id(), tiered.replicationFactor(), tiered.configs(), logs));
+        topics.put(
+                tiered.id(), new Manifest.Topic(name, tiered.id(), tiered.replicationFactor(), tiered.configs(), logs));
     }
 
-    private Point.Topic continued(Point.Topic topic) throws InterruptedException {
-        Map<Integer, Point.Log> logs =
+    private Manifest.Topic continued(Manifest.Topic topic) throws InterruptedException {
+        Map<Integer, Manifest.Log> logs =
                 Parallel.map(IntStream.range(0, topic.logs().size()).boxed().toList(), Limits.SMALL_CALLS, number -> {
                     UploadedLog uploaded = new UploadedLog(new PartitionKey(topic.id(), number));
                     String prefix = new TierLog(topic.id(), number).prefix();
                     archive.objects().list(prefix, uploaded::add);
                     archive.objects().read(prefix + "agreed", 0, MAX_MARK_BYTES).ifPresent(uploaded::leaveOut);
-                    Point.Log log = uploaded.after(topic.logs().get(number));
-                    uploaded.lack()
-                            .ifPresent(text -> lacks.add(new Point.Lack(
+                    Manifest.Log log = uploaded.after(topic.logs().get(number));
+                    uploaded.omission()
+                            .ifPresent(text -> omissions.add(new Manifest.Omission(
                                     topic.name(), "partition " + topic.name() + "-" + number + " " + text, "")));
                     return log;
                 });
-        return new Point.Topic(
+        return new Manifest.Topic(
                 topic.name(), topic.id(), topic.replicationFactor(), topic.configs(), List.copyOf(logs.values()));
     }
 }

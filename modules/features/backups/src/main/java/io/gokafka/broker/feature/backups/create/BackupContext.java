@@ -10,7 +10,7 @@ import io.gokafka.broker.transfer.PortableStates;
 import java.time.InstantSource;
 
 /** The broker services that backups and restores use. */
-public record BackupParts(
+public record BackupContext(
         ClusterCaller cluster, PortableStates states, Archives archives, StoreGuard guard, InstantSource clock) {
     /** Whether this broker believes that it is still the metadata leader in this term. */
     boolean leadsIn(long term) {

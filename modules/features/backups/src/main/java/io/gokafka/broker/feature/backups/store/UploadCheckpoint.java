@@ -17,23 +17,23 @@ import java.util.UUID;
  * @param after the ID of the newest backup when the uploads began, or empty if there was none
  * @param fullTicket the last request for a full backup that the uploads satisfy
  */
-public record Unfinished(String after, long fullTicket, Map<PartitionKey, Point.Log> logs) {
+public record UploadCheckpoint(String after, long fullTicket, Map<PartitionKey, Manifest.Log> logs) {
     private static final int MAGIC = 0x474b_4255; // GKBU
 
     ByteBuffer encode() {
         ByteWriter out = new ByteWriter().text(after).number(fullTicket).number(logs.size());
         logs.forEach(
                 (key, log) -> LogCodec.write(out.text(key.topic().toString()).number(key.partition()), log));
-        return PointCodec.sections(MAGIC, List.of(out.toBytes()));
+        return ManifestCodec.sections(MAGIC, List.of(out.toBytes()));
     }
 
-    static Optional<Unfinished> decode(ByteBuffer content) {
-        return PointCodec.firstSection(MAGIC, content.duplicate())
-                .map(in -> new Unfinished(in.text(), in.number(), logsOf(in)));
+    static Optional<UploadCheckpoint> decode(ByteBuffer content) {
+        return ManifestCodec.firstSection(MAGIC, content.duplicate())
+                .map(in -> new UploadCheckpoint(in.text(), in.number(), logsOf(in)));
     }
 
-    private static Map<PartitionKey, Point.Log> logsOf(ByteReader in) {
-        Map<PartitionKey, Point.Log> logs = new HashMap<>();
+    private static Map<PartitionKey, Manifest.Log> logsOf(ByteReader in) {
+        Map<PartitionKey, Manifest.Log> logs = new HashMap<>();
         for (int left = in.length(); left > 0; left--) {
             PartitionKey key = new PartitionKey(UUID.fromString(in.text()), in.integer());
             logs.put(key, LogCodec.log(key, in));

@@ -4,7 +4,7 @@ import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.LogObject;
-import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -22,46 +22,48 @@ import java.util.stream.IntStream;
  * @param lastBackups the newest backup that contains each topic; the empty name maps to the newest backup with all state
  * @param isAuditDue whether the new backup checks its objects against a listing of the store
  */
-record Predecessor(String id, Map<PartitionKey, Point.Log> logs, Map<String, String> lastBackups, boolean isAuditDue) {
-    private static final System.Logger LOG = System.getLogger(Predecessor.class.getName());
+record PreviousBackup(
+        String id, Map<PartitionKey, Manifest.Log> logs, Map<String, String> lastBackups, boolean isAuditDue) {
+    private static final System.Logger LOG = System.getLogger(PreviousBackup.class.getName());
 
     /** On average a backup checks at most this many objects, so its cost does not grow with the history. */
     private static final long CHECKED_BY_A_BACKUP = 20_000;
 
     private static final long MAX_AUDIT_INTERVAL = Duration.ofDays(7).toMillis();
 
-    static Predecessor in(Archive archive, long now) throws InterruptedException {
+    static PreviousBackup in(Archive archive, long now) throws InterruptedException {
         List<BackupId> ids = archive.ids();
         String id = ids.isEmpty() ? "" : ids.getLast().toString();
-        Map<PartitionKey, Point.Log> logs = new HashMap<>();
+        Map<PartitionKey, Manifest.Log> logs = new HashMap<>();
         Map<String, String> lastBackups = new HashMap<>();
-        Point newest = ids.isEmpty() ? null : read(archive, ids.getLast()).orElse(null);
+        Manifest newest = ids.isEmpty() ? null : read(archive, ids.getLast()).orElse(null);
         if (newest == null) {
-            return new Predecessor(id, logs, lastBackups, true);
+            return new PreviousBackup(id, logs, lastBackups, true);
         }
         lastBackups.put("", id);
-        newest.lacks().forEach(lack -> lastBackups.put(lack.topic(), lack.lastBackup()));
+        newest.omissions().forEach(omission -> lastBackups.put(omission.topic(), omission.lastBackup()));
         newest.topics().forEach(topic -> lastBackups.put(topic.name(), id));
         for (BackupId each : ids.subList(0, ids.size() - 1)) {
             if (lastBackups.containsValue(each.toString())) {
-                read(archive, each).ifPresent(point -> addLogs(point, lastBackups, logs));
+                read(archive, each).ifPresent(manifest -> addLogs(manifest, lastBackups, logs));
             }
         }
         addLogs(newest, lastBackups, logs);
-        return new Predecessor(
+        return new PreviousBackup(
                 id, logs, lastBackups, isAuditDue(newest, ids.getLast().number(), now));
     }
 
-    private static boolean isAuditDue(Point newest, long number, long now) {
+    private static boolean isAuditDue(Manifest newest, long number, long now) {
         long objects = newest.objects().mapToLong(LogObject::count).sum();
         return newest.summary().isPartial()
                 || number % (1 + objects / CHECKED_BY_A_BACKUP) == 0
                 || newest.summary().time() / MAX_AUDIT_INTERVAL != now / MAX_AUDIT_INTERVAL;
     }
 
-    private static void addLogs(Point point, Map<String, String> lastBackups, Map<PartitionKey, Point.Log> logs) {
-        for (Point.Topic topic : point.topics()) {
-            if (point.summary().id().equals(lastBackups.get(topic.name()))) {
+    private static void addLogs(
+            Manifest manifest, Map<String, String> lastBackups, Map<PartitionKey, Manifest.Log> logs) {
+        for (Manifest.Topic topic : manifest.topics()) {
+            if (manifest.summary().id().equals(lastBackups.get(topic.name()))) {
                 IntStream.range(0, topic.logs().size())
                         .forEach(number -> logs.put(
                                 new PartitionKey(topic.id(), number),
@@ -70,9 +72,9 @@ record Predecessor(String id, Map<PartitionKey, Point.Log> logs, Map<String, Str
         }
     }
 
-    private static Optional<Point> read(Archive archive, BackupId id) throws InterruptedException {
+    private static Optional<Manifest> read(Archive archive, BackupId id) throws InterruptedException {
         try {
-            return Optional.of(archive.point(id));
+            return Optional.of(archive.manifest(id));
         } catch (ObjectStoreException e) {
             if (e.mayPass()) {
                 throw e;
@@ -83,7 +85,7 @@ record Predecessor(String id, Map<PartitionKey, Point.Log> logs, Map<String, Str
     }
 
     /** The omission of a whole topic, or of state if the name is empty. */
-    Point.Lack lack(String topic, String text) {
-        return new Point.Lack(topic, text, lastBackups.getOrDefault(topic, ""));
+    Manifest.Omission omission(String topic, String text) {
+        return new Manifest.Omission(topic, text, lastBackups.getOrDefault(topic, ""));
     }
 }

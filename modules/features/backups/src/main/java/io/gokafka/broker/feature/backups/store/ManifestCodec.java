@@ -21,8 +21,8 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The stored format of a {@link Point}. Later releases must remain able to read every version of it. */
-final class PointCodec {
+/** The stored format of a {@link Manifest}. Later releases must remain able to read every version of it. */
+final class ManifestCodec {
     /** The summary always fits in this many bytes at the start. */
     static final int HEAD_BYTES = 256;
 
@@ -33,17 +33,17 @@ final class PointCodec {
     private static final int TIERED_VERSION = 2;
 
     /**
-     * Stores each log's object list with {@link LogCodec}, and adds what a partial backup is missing ({@link Point.Lack}) and what was
+     * Stores each log's object list with {@link LogCodec}, and adds what a partial backup is missing ({@link Manifest.Omission}) and what was
      * excluded. This is the only version that is written.
      */
     private static final int VERSION = 3;
 
     private static final int SECTION_HEADER = 2 * Integer.BYTES;
 
-    private PointCodec() {}
+    private ManifestCodec() {}
 
-    static ByteBuffer encode(Point point) {
-        Backup summary = point.summary();
+    static ByteBuffer encode(Manifest manifest) {
+        Backup summary = manifest.summary();
         byte[] head = new ByteWriter()
                 .number(VERSION)
                 .text(summary.id())
@@ -54,7 +54,7 @@ final class PointCodec {
                 .number(summary.hold())
                 .number(summary.isPartial() ? 1 : 0)
                 .toBytes();
-        return sections(MAGIC, List.of(head, body(point)));
+        return sections(MAGIC, List.of(head, body(manifest)));
     }
 
     static ByteBuffer sections(int magic, List<byte[]> sections) {
@@ -76,29 +76,31 @@ final class PointCodec {
         return in.remaining() < Integer.BYTES || in.getInt() != magic ? Optional.empty() : section(in);
     }
 
-    private static byte[] body(Point point) {
+    private static byte[] body(Manifest manifest) {
         ByteWriter out = new ByteWriter()
-                .text(point.clusterId())
-                .number(point.level())
-                .number(point.topics().size());
-        for (Point.Topic topic : point.topics()) {
+                .text(manifest.clusterId())
+                .number(manifest.level())
+                .number(manifest.topics().size());
+        for (Manifest.Topic topic : manifest.topics()) {
             out.text(topic.name()).text(topic.id().toString()).number(topic.replicationFactor());
             write(out, topic.configs());
             out.number(topic.logs().size());
             topic.logs().forEach(log -> LogCodec.write(out, log));
         }
-        write(out, point.settings());
-        out.number(point.users().size());
-        point.users()
+        write(out, manifest.settings());
+        out.number(manifest.users().size());
+        manifest.users()
                 .forEach((name, credentials) -> out.text(name)
                         .texts(credentials.stream()
                                 .map(ScramCredential::encoded)
                                 .toList()));
-        out.number(point.states().size());
-        point.states().forEach((kind, parts) -> out.text(kind).bytes(StateParts.toBytes(parts)));
-        out.number(point.lacks().size());
-        point.lacks().forEach(lack -> out.text(lack.topic()).text(lack.text()).text(lack.lastBackup()));
-        out.texts(point.excluded());
+        out.number(manifest.states().size());
+        manifest.states().forEach((kind, parts) -> out.text(kind).bytes(StateParts.toBytes(parts)));
+        out.number(manifest.omissions().size());
+        manifest.omissions()
+                .forEach(omission ->
+                        out.text(omission.topic()).text(omission.text()).text(omission.lastBackup()));
+        out.texts(manifest.excluded());
         return out.toBytes();
     }
 
@@ -115,7 +117,7 @@ final class PointCodec {
     private record Head(long version, Backup summary) {}
 
     private static Optional<Head> readHead(ByteBuffer in) {
-        return firstSection(MAGIC, in).map(PointCodec::headOf);
+        return firstSection(MAGIC, in).map(ManifestCodec::headOf);
     }
 
     private static Head headOf(ByteReader in) {
@@ -137,11 +139,11 @@ final class PointCodec {
     }
 
     /** Like {@link #summary}, but decodes the entire manifest. */
-    static Optional<Point> decode(ByteBuffer content) {
+    static Optional<Manifest> decode(ByteBuffer content) {
         ByteBuffer in = content.duplicate();
         try {
             return readHead(in)
-                    .flatMap(head -> section(in).filter(_ -> !in.hasRemaining()).map(body -> pointOf(head, body)));
+                    .flatMap(head -> section(in).filter(_ -> !in.hasRemaining()).map(body -> manifestOf(head, body)));
         } catch (IllegalArgumentException | ArithmeticException | BufferUnderflowException | InvalidBatchException e) {
             return Optional.empty();
         }
@@ -160,8 +162,8 @@ final class PointCodec {
                 : Optional.empty();
     }
 
-    private static Point pointOf(Head head, ByteReader in) {
-        Point point = new Point(
+    private static Manifest manifestOf(Head head, ByteReader in) {
+        Manifest manifest = new Manifest(
                 head.summary(),
                 in.text(),
                 in.integer(),
@@ -169,16 +171,18 @@ final class PointCodec {
                 map(in, in::text),
                 map(in, () -> list(in, _ -> ScramCredential.parse(in.text()))),
                 map(in, () -> StateParts.of(in.bytes())),
-                head.version() == VERSION ? list(in, _ -> new Point.Lack(in.text(), in.text(), in.text())) : List.of(),
+                head.version() == VERSION
+                        ? list(in, _ -> new Manifest.Omission(in.text(), in.text(), in.text()))
+                        : List.of(),
                 head.version() == VERSION ? list(in, _ -> in.text()) : List.of());
         in.end();
-        return point;
+        return manifest;
     }
 
-    private static Point.Topic topicOf(ByteReader in, long version) {
+    private static Manifest.Topic topicOf(ByteReader in, long version) {
         String name = in.text();
         UUID id = UUID.fromString(in.text());
-        return new Point.Topic(
+        return new Manifest.Topic(
                 name,
                 id,
                 in.integer(),
@@ -186,14 +190,14 @@ final class PointCodec {
                 list(in, number -> logOf(new PartitionKey(id, number), in, version)));
     }
 
-    private static Point.Log logOf(PartitionKey partition, ByteReader in, long version) {
+    private static Manifest.Log logOf(PartitionKey partition, ByteReader in, long version) {
         if (version == VERSION) {
             return LogCodec.log(partition, in);
         }
         long start = in.number();
         long end = in.number();
         List<TieredObject> tiered = version == TIERED_VERSION ? TierCodec.readObjects(in) : List.of();
-        return new Point.Log(
+        return new Manifest.Log(
                 start,
                 end,
                 tiered.stream().map(each -> LogObject.of(partition, each)).toList(),
