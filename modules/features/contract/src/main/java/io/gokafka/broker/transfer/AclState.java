@@ -146,7 +146,7 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
         for (Acl acl : acls) {
             boolean hasLeft = acl.type() == ResourceType.TOPIC
                     && terms.promoted().stream().anyMatch(acl::covers)
-                    && terms.copies().keySet().stream().noneMatch(acl::covers);
+                    && terms.mirrors().keySet().stream().noneMatch(acl::covers);
             boolean isKnown =
                     state.isOfGokafka() || (acl.type() != ResourceType.SUBJECT && !Principals.isGroup(acl.principal()));
             if (isKnown && !hasLeft && SecurityDecisions.isAllowed(acl)) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * What one import may change.
  *
  * @param importer the name for the audit log, such as {@code link old}
- * @param copies the topics whose positions are imported, by name
+ * @param mirrors the topics whose positions are imported, by name
  * @param ownsTopic whether a name belongs to the importer, because the topic is, was or will be its mirror topic
  * @param promoted the topics that have left the importer; nothing about them is changed
  * @param overwrites whether unmarked settings, ACLs and quotas also follow the other cluster
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record ImportTerms(
         String importer,
-        Map<String, Copy> copies,
+        Map<String, Mirror> mirrors,
         Predicate<String> ownsTopic,
         Set<String> promoted,
         Marks marks,
@@ -37,30 +37,30 @@ public record ImportTerms(
      *
      * @param ends the end offset of each partition. Partitions whose positions must not change are omitted
      */
-    public record Copy(UUID id, Map<Integer, Long> ends) {}
+    public record Mirror(UUID id, Map<Integer, Long> ends) {}
 
     /** The upper bound for imported positions, or empty if the import leaves the partition alone. */
     public Optional<Long> end(TopicPartition partition) {
-        return Optional.ofNullable(copies.get(partition.topic()))
-                .map(copy -> copy.ends().get(partition.partition()));
+        return Optional.ofNullable(mirrors.get(partition.topic()))
+                .map(mirror -> mirror.ends().get(partition.partition()));
     }
 
     /** The topic IDs of these partitions. */
     public List<UUID> topicIds(Collection<TopicPartition> partitions) {
         return partitions.stream()
-                .flatMap(partition -> Stream.ofNullable(copies.get(partition.topic())))
-                .map(Copy::id)
+                .flatMap(partition -> Stream.ofNullable(mirrors.get(partition.topic())))
+                .map(Mirror::id)
                 .distinct()
                 .toList();
     }
 
     /** The IDs of all mirror topics. */
     public List<UUID> topicIds() {
-        return copies.values().stream().map(Copy::id).toList();
+        return mirrors.values().stream().map(Mirror::id).toList();
     }
 
     /** The same terms for a dry run. */
     public ImportTerms dryRun() {
-        return new ImportTerms(importer, copies, ownsTopic, promoted, marks, overwrites, term, round, true);
+        return new ImportTerms(importer, mirrors, ownsTopic, promoted, marks, overwrites, term, round, true);
     }
 }

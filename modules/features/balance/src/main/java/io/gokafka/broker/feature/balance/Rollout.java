@@ -78,9 +78,9 @@ final class Rollout {
     /**
      * Takes the steps that may start now.
      *
-     * @param mostToABroker the maximum number of concurrent moves to one broker
+     * @param maxPerBroker the maximum number of concurrent moves to one broker
      */
-    List<Step> next(ClusterImage image, Census census, Members members, int mostToABroker, long now) {
+    List<Step> next(ClusterImage image, Census census, Members members, int maxPerBroker, long now) {
         Map<BrokerId, Integer> incoming = incoming(image, census, members);
         int leaderChanges = now - changedLeadersAt >= SECOND ? LEADER_CHANGES_A_SECOND : 0;
         List<Step> taken = new ArrayList<>();
@@ -90,7 +90,7 @@ final class Rollout {
                 leaderChanges--;
                 changedLeadersAt = now;
                 taken.add(step);
-            } else if (step.isMove() && hasSlots(step, incoming, mostToABroker)) {
+            } else if (step.isMove() && hasSlots(step, incoming, maxPerBroker)) {
                 step.added().forEach(broker -> incoming.merge(broker, 1, Integer::sum));
                 taken.add(step);
                 running.add(step);

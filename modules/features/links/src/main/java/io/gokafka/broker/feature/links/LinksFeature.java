@@ -7,8 +7,8 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.FeatureState;
 import io.gokafka.broker.feature.links.control.LinkControl;
-import io.gokafka.broker.feature.links.copy.Copiers;
-import io.gokafka.broker.feature.links.copy.PartitionCopies;
+import io.gokafka.broker.feature.links.mirror.MirrorManager;
+import io.gokafka.broker.feature.links.mirror.MirrorPartitions;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.security.access.FeatureRules;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class LinksFeature implements BrokerFeature {
 
     private static void install(FeatureContext context, Settings settings) {
         LinkSources sources = LinkSources.install(context);
-        PartitionCopies copies = Copiers.install(context, sources::open, LinkControl.gates(context.kernel()));
-        LinkControl.install(context, settings, sources, copies);
+        MirrorPartitions mirrors = MirrorManager.install(context, sources::open, LinkControl.gates(context.kernel()));
+        LinkControl.install(context, settings, sources, mirrors);
     }
 }

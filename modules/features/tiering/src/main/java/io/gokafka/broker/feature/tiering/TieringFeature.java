@@ -52,7 +52,7 @@ public final class TieringFeature implements BrokerFeature {
 
     @Override
     public void addRules(FeatureRules rules) {
-        TieringRights.addTo(rules);
+        TieringPermissions.addTo(rules);
     }
 
     /** Links and backups read tiered records like any others. */

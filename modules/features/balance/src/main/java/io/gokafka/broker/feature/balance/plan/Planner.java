@@ -25,9 +25,9 @@ public final class Planner {
     }
 
     private static Plan plan(Board board) {
-        board.topics.forEach(topic -> Rehoming.replaceLost(board, topic));
+        board.topics.forEach(topic -> ReplicaRelocation.replaceLost(board, topic));
         repeat(board, () -> {
-            board.topics.forEach(topic -> Rehoming.spreadOverRacks(board, topic));
+            board.topics.forEach(topic -> ReplicaRelocation.spreadOverRacks(board, topic));
             DiskSpread.relieve(board);
             even(board, Load.REPLICAS);
             DiskSpread.swap(board);

@@ -33,7 +33,7 @@ final class TopicSpread {
     static void even(Board board, Load load, List<Draft> topic) {
         if (topic.size() > 1 && gap(board, counts(board, load, topic)) > 1) {
             TopicSpread spread = new TopicSpread(board, load, topic);
-            Levelling.run(board, spread::count, load.totals(board), 1, spread::shift);
+            Leveling.run(board, spread::count, load.totals(board), 1, spread::shift);
             spread.followChains();
         }
     }
@@ -89,7 +89,7 @@ final class TopicSpread {
 
     private int highest(BitSet settled) {
         int[] totals = load.totals(board);
-        return Levelling.highest(board, broker -> ((long) count(broker) << Integer.SIZE) + totals[broker], settled);
+        return Leveling.highest(board, broker -> ((long) count(broker) << Integer.SIZE) + totals[broker], settled);
     }
 
     /** Finds the shortest chain by breadth-first search. If there is none, no broker that the search reached can give any more. */

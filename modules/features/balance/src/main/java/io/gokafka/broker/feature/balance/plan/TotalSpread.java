@@ -24,7 +24,7 @@ final class TotalSpread {
         }
         Holdings holdings = new Holdings(board, load, board.topics);
         TopicCounts counts = new TopicCounts(board, load);
-        Levelling.run(board, broker -> totals[broker], totals, tolerance, (from, to) -> {
+        Leveling.run(board, broker -> totals[broker], totals, tolerance, (from, to) -> {
             Draft partition = holdings.choose(from, to, each -> counts.staysEven(each, from, to), each -> each.bytes);
             if (partition != null) {
                 holdings.shift(partition, from, to);

@@ -54,7 +54,7 @@ record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> 
     }
 
     /** The source's authorization mechanisms that a link cannot read. */
-    static List<String> unreadableRights(SourceBroker source) {
+    static List<String> unreadablePermissions(SourceBroker source) {
         List<String> found = new ArrayList<>();
         if (source.superUsers().isEmpty()) {
             found.add(

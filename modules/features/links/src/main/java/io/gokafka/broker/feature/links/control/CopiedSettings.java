@@ -124,7 +124,7 @@ record CopiedSettings(
      * The settings of a new mirror topic. Producers would fail after the promotion if {@code min.insync.replicas} exceeded the replication
      * factor here.
      */
-    static Map<String, String> ofNewCopy(
+    static Map<String, String> ofNewMirror(
             SourceTopics.Settings source, boolean hasSchemas, boolean canTier, int replicas) {
         Map<String, String> configs = new TreeMap<>();
         of(source, hasSchemas, canTier).applyTo(configs);

@@ -51,12 +51,12 @@ final class EarlyGroups implements SourcePositions.Check {
     /** {@code problem} says why the source could not tell, and is empty otherwise. */
     private record Found(Set<TopicPartition> partitions, String problem, long atNanos) {}
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final Semaphore connections = new Semaphore(AT_ONCE, true);
     private final Map<Key, CompletableFuture<Found>> lookups = new HashMap<>();
     private final Map<Key, Found> failed = new HashMap<>();
 
-    EarlyGroups(LinkParts parts) {
+    EarlyGroups(LinkContext parts) {
         this.parts = parts;
     }
 
@@ -85,8 +85,8 @@ final class EarlyGroups implements SourcePositions.Check {
     private static Optional<LinkSet> copyingLink(ClusterImage image, String name) {
         return image.topic(name)
                 .flatMap(topic -> image.copies().find(topic.id()))
-                .filter(copy -> copy.state().isCopying())
-                .flatMap(copy -> LinksImage.of(image).link(copy.owner()));
+                .filter(mirror -> mirror.state().isCopying())
+                .flatMap(mirror -> LinksImage.of(image).link(mirror.owner()));
     }
 
     private CompletableFuture<Void> confirmNone(LinkSet link, Key key, List<TopicPartition> partitions) {
@@ -162,7 +162,7 @@ final class EarlyGroups implements SourcePositions.Check {
                                 .copies()
                                 .ownedBy(each.getKey().link())
                                 .stream()
-                                .noneMatch(copy -> copy.state().isCopying()));
+                                .noneMatch(mirror -> mirror.state().isCopying()));
         Set<String> groups = failed.keySet().stream().map(Key::group).collect(Collectors.toSet());
         return failed.values().stream()
                 .limit(1)

@@ -19,7 +19,7 @@ final class Findings {
     private Findings() {}
 
     /** Whether this cluster is missing something that the source has. */
-    static boolean isLack(Finding finding) {
+    static boolean isMissing(Finding finding) {
         return finding.kind() != Finding.Kind.NOTE;
     }
 

@@ -167,13 +167,13 @@ final class GroupCopier {
     }
 
     private Stream<TopicPartition> ofRound(Reading<?> reading) {
-        return reading.partitions().stream().filter(partition -> round.copies().containsKey(partition.topic()));
+        return reading.partitions().stream().filter(partition -> round.mirrors().containsKey(partition.topic()));
     }
 
     private Map<String, Outcome<Reading<GroupOffsets>>> offsets(List<String> groups) {
         var all = source.groups().offsets(groups);
         var stable = round.mode() == ImportRound.Mode.PROMOTE
-                ? source.groups().stableOffsets(groups, round.copies().keySet())
+                ? source.groups().stableOffsets(groups, round.mirrors().keySet())
                 : all;
         return each(groups, group -> {
             Map<TopicPartition, CommittedOffset> offsets = valueOf(stable, group);
@@ -203,7 +203,7 @@ final class GroupCopier {
 
     private QueuePositions withFinishedJobs(String group, Map<TopicPartition, Long> starts) {
         Set<TopicPartition> copied = new TreeSet<>(starts.keySet());
-        copied.removeIf(partition -> !round.copies().containsKey(partition.topic()));
+        copied.removeIf(partition -> !round.mirrors().containsKey(partition.topic()));
         if (!copied.isEmpty() && idleQueues.contains(group)) {
             try {
                 return QueuePositions.of(starts, source.groups().finishedJobs(group, copied));

@@ -38,7 +38,7 @@ final class ImportRound {
     static final String CANNOT_COPY = "The link cannot copy ";
 
     /** These errors clear once a broker has caught up or a member has left. */
-    private static final Set<ErrorCode> PASSING = EnumSet.of(
+    private static final Set<ErrorCode> TRANSIENT = EnumSet.of(
             ErrorCode.UNKNOWN_TOPIC,
             ErrorCode.UNKNOWN_PARTITION,
             ErrorCode.FENCED_TERM,
@@ -73,9 +73,9 @@ final class ImportRound {
         }
     }
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final LinkSet link;
-    private final Map<String, ImportTerms.Copy> copies;
+    private final Map<String, ImportTerms.Mirror> mirrors;
     private final Mode mode;
     private final long term;
     private final long number;
@@ -85,10 +85,10 @@ final class ImportRound {
     private final Map<Class<?>, Tally> tallies = new ConcurrentHashMap<>();
 
     /** Throws {@code NOT_LEADER} if the round would import and this broker is not the metadata leader. */
-    ImportRound(LinkParts parts, LinkSet link, Map<String, ImportTerms.Copy> copies, Mode mode) {
+    ImportRound(LinkContext parts, LinkSet link, Map<String, ImportTerms.Mirror> mirrors, Mode mode) {
         this.parts = parts;
         this.link = link;
-        this.copies = copies;
+        this.mirrors = mirrors;
         this.mode = mode;
         this.term = parts.cluster().term();
         // Checked after reading the term, because a follower knows the next leader's term.
@@ -99,7 +99,7 @@ final class ImportRound {
         ClusterImage image = parts.cluster().image();
         List<CopySet> topics = image.copies().ownedBy(link.id());
         this.promoted = topics.stream()
-                .filter(copy -> !copy.state().isCopying())
+                .filter(mirror -> !mirror.state().isCopying())
                 .map(CopySet::name)
                 .collect(Collectors.toSet());
         Set<UUID> ids = topics.stream().map(CopySet::topic).collect(Collectors.toSet());
@@ -116,8 +116,8 @@ final class ImportRound {
         return mode;
     }
 
-    Map<String, ImportTerms.Copy> copies() {
-        return copies;
+    Map<String, ImportTerms.Mirror> mirrors() {
+        return mirrors;
     }
 
     boolean hasPromotedTopics() {
@@ -126,10 +126,10 @@ final class ImportRound {
 
     /** Whether the round covers every partition that the link still mirrors. */
     boolean hasAllPartitions() {
-        return Copy.allOf(parts.cluster().image(), link.id(), Map.of()).stream()
-                .filter(copy -> copy.state().isCopying())
-                .allMatch(copy -> Optional.ofNullable(copies.get(copy.name()))
-                        .filter(own -> own.ends().size() == copy.partitionCount())
+        return MirrorTopic.allOf(parts.cluster().image(), link.id(), Map.of()).stream()
+                .filter(mirror -> mirror.state().isCopying())
+                .allMatch(mirror -> Optional.ofNullable(mirrors.get(mirror.name()))
+                        .filter(own -> own.ends().size() == mirror.partitionCount())
                         .isPresent());
     }
 
@@ -173,7 +173,7 @@ final class ImportRound {
         Marks marks = new LinkMarks(parts.cluster(), link.id(), state.kind());
         ImportTerms terms = new ImportTerms(
                 "link " + link.name(),
-                copies,
+                mirrors,
                 ownsTopic,
                 promoted,
                 marks,
@@ -183,7 +183,7 @@ final class ImportRound {
                 mode == Mode.COMPARE);
         ImportReport report = state.importFrom(part, value, terms);
         if (mode == Mode.VERIFY) {
-            report.findings().stream().map(judge).filter(Findings::isLack).forEach(findings::add);
+            report.findings().stream().map(judge).filter(Findings::isMissing).forEach(findings::add);
             report = state.importFrom(part, value, terms.dryRun());
         }
         List<Finding> judged = report.findings().stream().map(judge).toList();
@@ -211,7 +211,7 @@ final class ImportRound {
             passes = e instanceof SourceException.NoAnswer;
             failure = e;
         } catch (RequestException e) {
-            passes = e.code().isRetriable() || PASSING.contains(e.code());
+            passes = e.code().isRetriable() || TRANSIENT.contains(e.code());
             failure = e;
         }
         add(Finding.of(

@@ -46,8 +46,8 @@ final class LeaderPoller {
                 .toList();
         ClusterCaller.forEach(alive, broker -> ask(broker.id(), reports));
         reports.replaceAll(this::withSourceEnd);
-        var copies = cluster.image().copies();
-        sourceEnds.keySet().removeIf(key -> !copies.isReadOnly(key.topic()));
+        var mirrors = cluster.image().copies();
+        sourceEnds.keySet().removeIf(key -> !mirrors.isReadOnly(key.topic()));
         return reports;
     }
 

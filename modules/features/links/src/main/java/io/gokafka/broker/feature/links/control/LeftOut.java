@@ -16,7 +16,7 @@ final class LeftOut {
 
     /** The notes among the findings, plus what the link's flags exclude and what no feature exports. */
     static List<String> sentences(LinkScope scope, Collection<Finding> findings, PortableStates states) {
-        List<String> all = new ArrayList<>(Findings.sentences(findings, finding -> !Findings.isLack(finding)));
+        List<String> all = new ArrayList<>(Findings.sentences(findings, finding -> !Findings.isMissing(finding)));
         if (findings.stream().noneMatch(finding -> finding.text().equals(PASSWORDS))) {
             all.add("Passwords are not copied.");
         }

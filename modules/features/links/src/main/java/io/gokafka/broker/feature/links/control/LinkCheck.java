@@ -53,7 +53,7 @@ final class LinkCheck {
     private static final Duration PROBE_WAIT = Duration.ofMillis(50);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final Kernel kernel;
     private final Source source;
     private final LinkScope scope;
@@ -67,7 +67,7 @@ final class LinkCheck {
     /** The topics that the source rejected, by reason. */
     private final Map<String, Set<String>> refused = new TreeMap<>();
 
-    LinkCheck(LinkParts parts, Source source, LinkScope scope) {
+    LinkCheck(LinkContext parts, Source source, LinkScope scope) {
         this.parts = parts;
         this.kernel = parts.cluster().kernel();
         this.source = source;
@@ -103,7 +103,7 @@ final class LinkCheck {
                         && (finding.kind() == Finding.Kind.MISSING || finding.kind() == Finding.Kind.FAILED)));
         notes.addAll(LeftOut.sentences(scope, findings, parts.states()));
         notes.removeIf(note -> note.startsWith(LeftOut.PASSWORDS));
-        MoveCheck.Report move = new MoveCheck(parts.cluster(), source, scope).run(names);
+        MigrationCheck.Report move = new MigrationCheck(parts.cluster(), source, scope).run(names);
         return new CheckLink.Result(
                 clusterId,
                 sized,
@@ -130,15 +130,15 @@ final class LinkCheck {
 
     /** A dry run, as if the link had copied all records. */
     private ImportRound compareState(List<SourceTopics.Topic> topics, String clusterId) throws InterruptedException {
-        Map<String, ImportTerms.Copy> copies = new TreeMap<>();
-        topics.forEach(topic -> copies.put(
+        Map<String, ImportTerms.Mirror> mirrors = new TreeMap<>();
+        topics.forEach(topic -> mirrors.put(
                 topic.name(),
-                new ImportTerms.Copy(
+                new ImportTerms.Mirror(
                         SourceTopics.NO_ID,
                         partitions(topic).collect(Collectors.toMap(TopicPartition::partition, _ -> Long.MAX_VALUE)))));
         LinkSet link = new LinkSet(
                 new UUID(0, 0), "check", new LinkSource("", List.of(), Map.of(), clusterId), scope, false, 0);
-        ImportRound round = new ImportRound(parts, link, copies, ImportRound.Mode.COMPARE);
+        ImportRound round = new ImportRound(parts, link, mirrors, ImportRound.Mode.COMPARE);
         var _ = new StateCopier(parts).copy(round, source);
         try {
             var _ = SchemaCopier.copy(round, source);
@@ -185,7 +185,7 @@ final class LinkCheck {
                     findings.addAll(CopiedSettings.of(
                                     settings, hasSchemas, kernel.metadata().allowsTiering())
                             .findings(topic));
-                    copiedSettings.put(topic, CopiedSettings.ofNewCopy(settings, hasSchemas, false, 1));
+                    copiedSettings.put(topic, CopiedSettings.ofNewMirror(settings, hasSchemas, false, 1));
                     if (Tiering.isOnIn(settings.effective())) {
                         tiered.add(topic);
                     }
@@ -204,12 +204,12 @@ final class LinkCheck {
         int factor = scope.replicationFactor() > 0
                 ? scope.replicationFactor()
                 : kernel.metadata().defaultReplicationFactor();
-        List<TopicPlan.Topic> copies = topics.stream()
+        List<TopicPlan.Topic> mirrors = topics.stream()
                 .map(topic -> new TopicPlan.Topic(
                         topic.name(), topic.partitions(), factor, copiedSettings.getOrDefault(topic.name(), Map.of())))
                 .toList();
         try {
-            TopicPlan.check(image, copies, kernel.metadata().defaultRetention());
+            TopicPlan.check(image, mirrors, kernel.metadata().defaultRetention());
         } catch (RequestException e) {
             obstacles.add("The mirror topics do not fit in this cluster: " + LinkErrors.text(e));
         }

@@ -22,9 +22,9 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.SourcePositions;
-import io.gokafka.broker.feature.links.copy.PartitionCopies;
-import io.gokafka.broker.feature.links.copy.RecordGate;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
+import io.gokafka.broker.feature.links.mirror.MirrorPartitions;
+import io.gokafka.broker.feature.links.mirror.RecordGate;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.Kernel;
@@ -97,12 +97,13 @@ public final class LinkControl {
     }
 
     /** Adds the handlers and the job, and provides the {@link LinksReport}. */
-    public static void install(FeatureContext context, Settings settings, LinkSources sources, PartitionCopies copies) {
+    public static void install(
+            FeatureContext context, Settings settings, LinkSources sources, MirrorPartitions mirrors) {
         Kernel kernel = context.kernel();
         ClusterCaller cluster = kernel.caller();
         LeaderPoller poller = new LeaderPoller(cluster);
         StateCopier.checkKinds(PortableStates.of(context));
-        LinkParts parts = new LinkParts(
+        LinkContext parts = new LinkContext(
                 cluster,
                 PortableStates.of(context),
                 poller,
@@ -129,11 +130,11 @@ public final class LinkControl {
         context.addMetrics(
                 (out, collected) -> collected.status().ifPresent(status -> LinkMetrics.writeTo(status.links(), out)));
         context.provide(LinksReport.class, handlers::report);
-        SourceRequests requests = new SourceRequests(parts, sources, copies);
+        SourceRequests requests = new SourceRequests(parts, sources, mirrors);
         router.addBlocking(CheckLink.class, (request, _) -> requests.check(request));
         router.addBlocking(CreateLink.class, requests::create);
         router.addBlocking(AlterLink.class, requests::alter);
-        LocalCopies local = new LocalCopies(kernel, copies);
+        LocalMirrors local = new LocalMirrors(kernel, mirrors);
         router.addBlocking(DescribeCopies.class, (_, _) -> local.describe());
         router.addBlocking(VerifyCopy.class, (request, _) -> local.verify(request));
     }

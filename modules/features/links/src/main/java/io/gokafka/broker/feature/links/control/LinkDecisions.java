@@ -150,19 +150,19 @@ final class LinkDecisions {
     /** {@code gaps} holds the end offset of each gap to accept, by topic ID and partition. */
     static List<ClusterRecord> resume(ClusterImage image, ResumeLink request, Map<UUID, Map<Integer, Long>> gaps) {
         List<ClusterRecord> changes = new ArrayList<>(pause(image, request.name(), false));
-        for (CopySet copy : matching(image, request.name(), request.topics())) {
-            if (copy.state().isCopying()) {
-                Map<Integer, Long> accepted = new HashMap<>(copy.acceptedGaps());
-                gaps.getOrDefault(copy.topic(), Map.of()).forEach((p, end) -> accepted.merge(p, end, Math::max));
+        for (CopySet mirror : matching(image, request.name(), request.topics())) {
+            if (mirror.state().isCopying()) {
+                Map<Integer, Long> accepted = new HashMap<>(mirror.acceptedGaps());
+                gaps.getOrDefault(mirror.topic(), Map.of()).forEach((p, end) -> accepted.merge(p, end, Math::max));
                 changes.add(new CopySet(
-                        copy.topic(),
-                        copy.name(),
-                        copy.owner(),
-                        copy.sourceTopic(),
-                        copy.state(),
-                        copy.resumes() + 1,
+                        mirror.topic(),
+                        mirror.name(),
+                        mirror.owner(),
+                        mirror.sourceTopic(),
+                        mirror.state(),
+                        mirror.resumes() + 1,
                         accepted,
-                        copy.outcome()));
+                        mirror.outcome()));
             }
         }
         return changes;
@@ -170,23 +170,23 @@ final class LinkDecisions {
 
     /** {@code id} identifies the promotion, if the request starts one. */
     static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request, UUID id) {
-        List<CopySet> copies = promoted(image, request);
+        List<CopySet> mirrors = promoted(image, request);
         if (request.mode() != PromoteTopics.Mode.CANCEL) {
-            ScheduleCopies.checkPromotedTogether(
-                    image, known(image, request.link()).id(), copies);
+            ScheduleMirrors.checkPromotedTogether(
+                    image, known(image, request.link()).id(), mirrors);
         }
         boolean isPaused = known(image, request.link()).isPaused();
         List<ClusterRecord> changes = new ArrayList<>();
-        for (CopySet copy : copies) {
-            CopyState next = next(copy, request.mode());
+        for (CopySet mirror : mirrors) {
+            CopyState next = next(mirror, request.mode());
             if (next == CopyState.CATCHING_UP && isPaused) {
                 throw LinkErrors.invalid("link '" + request.link() + "' is paused, so its topics cannot catch up:"
                         + " resume the link, or force the promotion");
             }
             if (next == CopyState.CATCHING_UP) {
-                changes.add(copy.withState(next, id.toString()));
-            } else if (next != copy.state()) {
-                changes.add(copy.withState(next, ""));
+                changes.add(mirror.withState(next, id.toString()));
+            } else if (next != mirror.state()) {
+                changes.add(mirror.withState(next, ""));
             }
         }
         return changes;
@@ -199,12 +199,13 @@ final class LinkDecisions {
         }
         Set<CopySet> named = Set.copyOf(matching(image, request.link(), request.topics()));
         Set<String> cancelled = named.stream()
-                .filter(copy -> request.mode() == PromoteTopics.Mode.CANCEL && copy.state() == CopyState.CATCHING_UP)
+                .filter(mirror ->
+                        request.mode() == PromoteTopics.Mode.CANCEL && mirror.state() == CopyState.CATCHING_UP)
                 .map(CopySet::outcome)
                 .collect(Collectors.toSet());
         return matching(image, request.link(), List.of()).stream()
-                .filter(copy -> named.contains(copy)
-                        || (copy.state() == CopyState.CATCHING_UP && cancelled.contains(copy.outcome())))
+                .filter(mirror -> named.contains(mirror)
+                        || (mirror.state() == CopyState.CATCHING_UP && cancelled.contains(mirror.outcome())))
                 .toList();
     }
 
@@ -223,8 +224,8 @@ final class LinkDecisions {
         });
     }
 
-    private static CopyState next(CopySet copy, PromoteTopics.Mode mode) {
-        CopyState now = copy.state();
+    private static CopyState next(CopySet mirror, PromoteTopics.Mode mode) {
+        CopyState now = mirror.state();
         return switch (mode) {
             case WHEN_CAUGHT_UP -> now == CopyState.COPYING ? CopyState.CATCHING_UP : now;
             case FORCE -> now.isCopying() ? CopyState.FORCING : now;
@@ -239,7 +240,7 @@ final class LinkDecisions {
     static List<CopySet> matching(ClusterImage image, String link, List<String> patterns) {
         NamePatterns.checkTopics(patterns);
         List<CopySet> all = image.copies().ownedBy(known(image, link).id()).stream()
-                .filter(copy -> image.topic(copy.topic()).isPresent())
+                .filter(mirror -> image.topic(mirror.topic()).isPresent())
                 .toList();
         for (String pattern : patterns) {
             if (all.stream().map(CopySet::name).noneMatch(new Wildcards(List.of(pattern)))) {
@@ -249,28 +250,29 @@ final class LinkDecisions {
         }
         Wildcards named = new Wildcards(patterns);
         return all.stream()
-                .filter(copy -> patterns.isEmpty() || named.test(copy.name()))
+                .filter(mirror -> patterns.isEmpty() || named.test(mirror.name()))
                 .toList();
     }
 
     static List<ClusterRecord> delete(ClusterImage image, DeleteLink request) {
         LinkSet link = known(image, request.name());
-        List<CopySet> copies = image.copies().ownedBy(link.id()).stream()
-                .filter(copy -> copy.state() != CopyState.PROMOTED)
+        List<CopySet> mirrors = image.copies().ownedBy(link.id()).stream()
+                .filter(mirror -> mirror.state() != CopyState.PROMOTED)
                 .toList();
-        if (copies.stream().anyMatch(copy -> copy.state() == CopyState.SEALING)) {
+        if (mirrors.stream().anyMatch(mirror -> mirror.state() == CopyState.SEALING)) {
             throw LinkErrors.invalid("link '" + link.name()
                     + "' is completing a promotion: wait for it to finish; 'gokafka links status " + link.name()
                     + "' shows the progress");
         }
-        if (!copies.isEmpty() && !request.deleteCopies()) {
+        if (!mirrors.isEmpty() && !request.deleteCopies()) {
             throw LinkErrors.invalid(
-                    "link '" + link.name() + "' still has " + LinkErrors.plural(copies.size(), "read-only topic")
+                    "link '" + link.name() + "' still has " + LinkErrors.plural(mirrors.size(), "read-only topic")
                             + ": keep them with 'gokafka links promote', or add --delete-copies to delete them too");
         }
-        copies.forEach(copy -> image.topic(copy.topic()).ifPresent(topic -> DeletionGuards.checkTopic(image, topic)));
+        mirrors.forEach(
+                mirror -> image.topic(mirror.topic()).ifPresent(topic -> DeletionGuards.checkTopic(image, topic)));
         List<ClusterRecord> changes = new ArrayList<>();
-        copies.forEach(copy -> changes.add(new TopicDeleted(copy.topic())));
+        mirrors.forEach(mirror -> changes.add(new TopicDeleted(mirror.topic())));
         changes.add(new OwnerDeleted(link.id()));
         return changes;
     }
@@ -307,7 +309,7 @@ final class LinkDecisions {
         if (topic.isEmpty()
                 || image.copies()
                         .find(id)
-                        .filter(copy -> copy.state().isCopying())
+                        .filter(mirror -> mirror.state().isCopying())
                         .isEmpty()) {
             return List.of();
         }

@@ -117,7 +117,7 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
     private ResumeLink.Result resume(ResumeLink request) throws InterruptedException {
         Map<UUID, String> names = new HashMap<>();
         LinkDecisions.matching(cluster.image(), request.name(), request.topics())
-                .forEach(copy -> names.put(copy.topic(), copy.name()));
+                .forEach(mirror -> names.put(mirror.topic(), mirror.name()));
         Map<UUID, Map<Integer, Long>> gaps = new HashMap<>();
         Set<TopicPartition> accepted = new TreeSet<>();
         for (CopyStatus status : request.acceptGaps() ? poller.ask().values() : List.<CopyStatus>of()) {

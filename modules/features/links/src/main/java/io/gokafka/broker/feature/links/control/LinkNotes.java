@@ -22,7 +22,7 @@ record LinkNotes(
         TopicFollower.Followed topics,
         List<Finding> findings,
         Map<UUID, PromotionRules.Wait> waits,
-        Map<UUID, PromotionRules.Lack> lacks) {
+        Map<UUID, PromotionRules.MissingRecords> lacks) {
     static final LinkNotes NONE =
             new LinkNotes("", OptionalLong.empty(), TopicFollower.Followed.NOTHING, List.of(), Map.of(), Map.of());
 }

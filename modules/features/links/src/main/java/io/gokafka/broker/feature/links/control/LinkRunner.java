@@ -42,7 +42,7 @@ final class LinkRunner implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(10);
 
     private final UUID id;
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final ClusterCaller cluster;
     private final SourceConnection source;
     private final StateCopier state;
@@ -54,35 +54,36 @@ final class LinkRunner implements AutoCloseable {
     private @Nullable LinkSet followedAs;
     private long followedAt;
     private long confirmedAt;
-    private final RoundPause pause;
+    private final RoundBackoff pause;
     private volatile long looksDone;
     private volatile TopicFollower.Followed topics = TopicFollower.Followed.NOTHING;
     private volatile String listProblem = "";
     private volatile List<Finding> findings = List.of();
-    private volatile Map<UUID, PromotionRules.Lack> lacks = Map.of();
+    private volatile Map<UUID, PromotionRules.MissingRecords> lacks = Map.of();
     private volatile OptionalLong offsetsCopiedAt = OptionalLong.empty();
     private String logged = "";
 
-    LinkRunner(LinkSet link, LinkParts parts) {
+    LinkRunner(LinkSet link, LinkContext parts) {
         this.id = link.id();
         this.parts = parts;
         this.cluster = parts.cluster();
         this.source = new SourceConnection(parts.sources());
         this.state = new StateCopier(parts);
-        this.pause = new RoundPause(parts.interval());
+        this.pause = new RoundBackoff(parts.interval());
         this.confirmedAt = parts.nanos().getAsLong() - CONFIRM_INTERVAL.toNanos();
         this.schemas = new SchemaCopier(parts);
-        this.promotions = new Promotions(parts, source, new Promotions.LastCopy() {
+        this.promotions = new Promotions(parts, source, new Promotions.FinalSync() {
             @Override
-            public List<Finding> copy(LinkSet now, Source open, List<Copy> copies, ImportRound.Mode mode)
+            public List<Finding> copy(LinkSet now, Source open, List<MirrorTopic> mirrors, ImportRound.Mode mode)
                     throws InterruptedException {
-                ImportRound round = new ImportRound(parts, now, StateCopier.targets(open, copies), mode);
-                StateCopier.noteUnlisted(round, copies);
+                ImportRound round = new ImportRound(parts, now, StateCopier.targets(open, mirrors), mode);
+                StateCopier.noteUnlisted(round, mirrors);
                 var _ = state.copy(round, open);
                 schemas.sync(now, mode).findings().forEach(round::add);
                 if (mode == ImportRound.Mode.PROMOTE) {
-                    new MoveCheck(cluster, open, now.scope())
-                            .beforePromotion(copies.stream().map(Copy::name).toList())
+                    new MigrationCheck(cluster, open, now.scope())
+                            .beforePromotion(
+                                    mirrors.stream().map(MirrorTopic::name).toList())
                             .forEach(round::add);
                 }
                 return round.findings();
@@ -186,7 +187,7 @@ final class LinkRunner implements AutoCloseable {
             return;
         }
         String self = cluster.kernel().directory().publicClusterId();
-        for (String topic : ScheduleCopies.onStandby(cluster.image(), id)) {
+        for (String topic : ScheduleMirrors.onStandby(cluster.image(), id)) {
             confirmedAt = now;
             try {
                 var _ = source.read(link, open -> open.export(ExportState.STANDBY, topic + " " + self));
@@ -200,11 +201,12 @@ final class LinkRunner implements AutoCloseable {
 
     private boolean promote(LinkSet link) throws InterruptedException {
         boolean hasPromotions = cluster.image().copies().ownedBy(id).stream()
-                .anyMatch(copy -> copy.state() != CopyState.COPYING && copy.state() != CopyState.PROMOTED);
+                .anyMatch(mirror -> mirror.state() != CopyState.COPYING && mirror.state() != CopyState.PROMOTED);
         try {
             ClusterImage image = cluster.image();
             return promotions.pass(
-                    link, Copy.allOf(image, id, hasPromotions ? parts.poller().ask() : Map.of()));
+                    link,
+                    MirrorTopic.allOf(image, id, hasPromotions ? parts.poller().ask() : Map.of()));
         } catch (RequestException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
@@ -244,7 +246,7 @@ final class LinkRunner implements AutoCloseable {
     private void followAcls(LinkSet link, Source open) throws InterruptedException {
         List<CopySet> all = cluster.image().copies().ownedBy(id);
         List<CopySet> copying =
-                all.stream().filter(copy -> copy.state().isCopying()).toList();
+                all.stream().filter(mirror -> mirror.state().isCopying()).toList();
         if (all.isEmpty() || !copying.isEmpty()) {
             StateCopier.copyAcls(
                     new ImportRound(parts, link, StateCopier.withoutPartitions(copying), ImportRound.Mode.FOLLOW),
@@ -256,25 +258,26 @@ final class LinkRunner implements AutoCloseable {
         long start = parts.nanos().getAsLong();
         ClusterImage image = cluster.image();
         Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.poller().ask();
-        List<Copy> promoted = Copy.promotedOf(image, id, reports);
-        lacks = PromotionRules.lacks(image, promoted, Copy.presentBounds(open, promoted));
+        List<MirrorTopic> promoted = MirrorTopic.promotedOf(image, id, reports);
+        lacks = PromotionRules.lacks(image, promoted, MirrorTopic.presentBounds(open, promoted));
         List<CopySet> all = image.copies().ownedBy(id);
-        if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
+        if (!all.isEmpty() && all.stream().noneMatch(mirror -> mirror.state().isCopying())) {
             offsetsCopiedAt = OptionalLong.empty();
             pause.afterWholeRound();
             return;
         }
-        List<Copy> copying = Copy.allOf(image, id, reports).stream()
-                .filter(copy -> copy.state().isCopying())
+        List<MirrorTopic> copying = MirrorTopic.allOf(image, id, reports).stream()
+                .filter(mirror -> mirror.state().isCopying())
                 .toList();
-        pause.notePartitions(copying.stream().mapToInt(Copy::partitionCount).sum());
+        pause.notePartitions(
+                copying.stream().mapToInt(MirrorTopic::partitionCount).sum());
         ImportRound round = new ImportRound(parts, link, StateCopier.targets(open, copying), ImportRound.Mode.FOLLOW);
         boolean hasGroups = state.copy(round, open);
         findings = round.findings();
         if (copying.isEmpty() || link.scope().groups().isEmpty()) {
             offsetsCopiedAt = OptionalLong.empty();
             pause.afterWholeRound();
-        } else if (hasGroups && copying.stream().allMatch(Copy::isComplete)) {
+        } else if (hasGroups && copying.stream().allMatch(MirrorTopic::isComplete)) {
             offsetsCopiedAt = OptionalLong.of(start);
             pause.afterWholeRound();
         } else {

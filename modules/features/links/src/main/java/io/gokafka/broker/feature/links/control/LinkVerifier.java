@@ -33,13 +33,13 @@ final class LinkVerifier {
     private static final Duration RETRY_TIME = Duration.ofSeconds(5);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final LinkSet link;
     private final Source source;
     private final Predicate<String> wanted;
     private final List<Finding> findings = new ArrayList<>();
 
-    LinkVerifier(LinkParts parts, LinkSet link, Source source, Predicate<String> wanted) {
+    LinkVerifier(LinkContext parts, LinkSet link, Source source, Predicate<String> wanted) {
         this.parts = parts;
         this.link = link;
         this.source = source;
@@ -50,28 +50,28 @@ final class LinkVerifier {
         Set<String> gone = link.isPaused() ? compareTopics() : followTopics();
         ClusterImage image = parts.cluster().image();
         Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.poller().ask();
-        List<Copy> copies = Copy.allOf(image, link.id(), reports).stream()
-                .filter(copy -> wanted.test(copy.name()) && copy.state() != CopyState.PROMOTED)
-                .filter(copy -> !gone.contains(copy.name()))
+        List<MirrorTopic> mirrors = MirrorTopic.allOf(image, link.id(), reports).stream()
+                .filter(mirror -> wanted.test(mirror.name()) && mirror.state() != CopyState.PROMOTED)
+                .filter(mirror -> !gone.contains(mirror.name()))
                 .toList();
-        List<Copy> promoted = Copy.promotedOf(image, link.id(), reports).stream()
-                .filter(copy -> wanted.test(copy.name()))
+        List<MirrorTopic> promoted = MirrorTopic.promotedOf(image, link.id(), reports).stream()
+                .filter(mirror -> wanted.test(mirror.name()))
                 .toList();
-        List<VerifyLink.End> ends = ends(copies);
+        List<VerifyLink.End> ends = ends(mirrors);
         comparePromoted(promoted);
-        List<Copy> copying =
-                copies.stream().filter(copy -> copy.state().isCopying()).toList();
+        List<MirrorTopic> copying =
+                mirrors.stream().filter(mirror -> mirror.state().isCopying()).toList();
         List<String> compared = copying.isEmpty() ? List.of() : compareState(copying, state, schemas);
         List<String> notes = new ArrayList<>(LeftOut.sentences(link.scope(), findings, parts.states()));
         if (!copying.isEmpty()) {
-            MoveCheck.Report move = new MoveCheck(parts.cluster(), source, link.scope())
-                    .run(copying.stream().map(Copy::name).toList());
+            MigrationCheck.Report move = new MigrationCheck(parts.cluster(), source, link.scope())
+                    .run(copying.stream().map(MirrorTopic::name).toList());
             findings.addAll(move.lockouts());
             notes.addAll(move.differences());
             move.unchecked().forEach(each -> notes.add("Not checked. " + each));
         }
         return new VerifyLink.Result(
-                ends, promoted.size(), compared, Findings.sentences(findings, Findings::isLack, 100), notes);
+                ends, promoted.size(), compared, Findings.sentences(findings, Findings::isMissing, 100), notes);
     }
 
     /** Returns the topics that the source has deleted. */
@@ -87,13 +87,13 @@ final class LinkVerifier {
     private Set<String> compareTopics() {
         ClusterImage image = parts.cluster().image();
         Map<String, CopySet> known = new HashMap<>();
-        image.copies().ownedBy(link.id()).forEach(copy -> known.put(copy.name(), copy));
+        image.copies().ownedBy(link.id()).forEach(mirror -> known.put(mirror.name(), mirror));
         Predicate<SourceTopics.Topic> matches = NamePatterns.topicsOf(link.scope());
         for (SourceTopics.Topic topic : source.topics().list()) {
-            CopySet copy = known.get(topic.name());
-            boolean isLacking = copy == null
+            CopySet mirror = known.get(topic.name());
+            boolean isLacking = mirror == null
                     ? matches.test(topic)
-                    : image.topic(copy.topic())
+                    : image.topic(mirror.topic())
                             .filter(here -> here.partitionCount() < topic.partitions())
                             .isPresent();
             if (isLacking && wanted.test(topic.name())) {
@@ -103,9 +103,9 @@ final class LinkVerifier {
         return Set.of();
     }
 
-    private List<VerifyLink.End> ends(List<Copy> copies) {
+    private List<VerifyLink.End> ends(List<MirrorTopic> mirrors) {
         List<VerifyLink.End> ends = new ArrayList<>();
-        new TreeMap<>(Copy.bounds(source, copies)).forEach((partition, bounds) -> {
+        new TreeMap<>(MirrorTopic.bounds(source, mirrors)).forEach((partition, bounds) -> {
             try {
                 ends.add(new VerifyLink.End(
                         partition.topic(), partition.partition(), bounds.value().end()));
@@ -116,20 +116,20 @@ final class LinkVerifier {
         return ends;
     }
 
-    private void comparePromoted(List<Copy> promoted) {
-        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.presentBounds(source, promoted);
-        Map<UUID, PromotionRules.Lack> lacks =
+    private void comparePromoted(List<MirrorTopic> promoted) {
+        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = MirrorTopic.presentBounds(source, promoted);
+        Map<UUID, PromotionRules.MissingRecords> lacks =
                 PromotionRules.lacks(parts.cluster().image(), promoted, bounds);
-        for (Copy copy : promoted) {
-            PromotionRules.Lack lack = lacks.get(copy.id());
+        for (MirrorTopic mirror : promoted) {
+            PromotionRules.MissingRecords lack = lacks.get(mirror.id());
             if (lack != null) {
                 missing(
-                        "Topic " + copy.name() + " has been promoted",
+                        "Topic " + mirror.name() + " has been promoted",
                         lack.text().replaceFirst("\\.$", ""));
             }
             // A topic that the source has since deleted has no further records.
-            boolean isUnknown = !copy.isComplete()
-                    || copy.allPartitions()
+            boolean isUnknown = !mirror.isComplete()
+                    || mirror.allPartitions()
                             .map(bounds::get)
                             .anyMatch(each -> each instanceof Outcome.Failed<SourceLogs.Bounds>(SourceException why)
                                     && !(why instanceof SourceException.Refused refusal
@@ -137,18 +137,19 @@ final class LinkVerifier {
             if (isUnknown) {
                 missing(
                         "A local or source leader did not report the end offsets of these promoted topics",
-                        copy.name());
+                        mirror.name());
             }
         }
     }
 
-    private List<String> compareState(List<Copy> copies, StateCopier state, SchemaCopier schemas)
+    private List<String> compareState(List<MirrorTopic> mirrors, StateCopier state, SchemaCopier schemas)
             throws InterruptedException {
-        copies.stream()
-                .filter(copy -> !copy.isComplete())
-                .forEach(copy -> missing("Group offsets were not compared for leaderless partitions of", copy.name()));
+        mirrors.stream()
+                .filter(mirror -> !mirror.isComplete())
+                .forEach(mirror ->
+                        missing("Group offsets were not compared for leaderless partitions of", mirror.name()));
         ImportRound.Mode mode = link.isPaused() ? ImportRound.Mode.COMPARE : ImportRound.Mode.VERIFY;
-        ImportRound round = settledRound(copies, state, mode);
+        ImportRound round = settledRound(mirrors, state, mode);
         SchemaCopier.Copied registry = schemas.sync(link, mode);
         findings.addAll(round.findings());
         findings.addAll(registry.findings());
@@ -162,11 +163,11 @@ final class LinkVerifier {
     }
 
     /** Retries a round that failed for a transient reason, such as a new cluster electing its coordinators. */
-    private ImportRound settledRound(List<Copy> copies, StateCopier state, ImportRound.Mode mode)
+    private ImportRound settledRound(List<MirrorTopic> mirrors, StateCopier state, ImportRound.Mode mode)
             throws InterruptedException {
         long start = parts.nanos().getAsLong();
         while (true) {
-            ImportRound round = new ImportRound(parts, link, StateCopier.targets(source, copies), mode);
+            ImportRound round = new ImportRound(parts, link, StateCopier.targets(source, mirrors), mode);
             var _ = state.copy(round, source);
             if (round.findings().stream().noneMatch(finding -> finding.kind() == Finding.Kind.FAILED)
                     || parts.nanos().getAsLong() - start > RETRY_TIME.toNanos()) {

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A link as clients see it. Pure. */
-record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pace, PortableStates states) {
+record LinkViews(
+        LinkSet link, List<MirrorTopic> mirrors, LinkNotes notes, Throughput.Stats throughput, PortableStates states) {
     DescribeLinks.Link describe(boolean withTopics) {
         return new DescribeLinks.Link(
                 summary(),
@@ -28,29 +29,29 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
 
     private LinkSummary summary() {
         int promoted = count(state -> state == CopyState.PROMOTED);
-        int stopped = (int) copying(copies)
+        int stopped = (int) copying(mirrors)
                 .filter(each -> each.state() == CopyStatus.State.STOPPED)
                 .count();
-        long lag = copying(copies).mapToLong(each -> each.lag().orElse(0)).sum();
+        long lag = copying(mirrors).mapToLong(each -> each.lag().orElse(0)).sum();
         return new LinkSummary(
                 link.name(),
                 link.source().addresses(),
                 link.isPaused(),
-                copies.size() - promoted,
+                mirrors.size() - promoted,
                 count(state -> state != CopyState.COPYING && state != CopyState.PROMOTED),
                 promoted,
                 stopped,
-                failing(copies),
+                failing(mirrors),
                 lag
                         + notes.lacks().values().stream()
-                                .mapToLong(PromotionRules.Lack::offsets)
+                                .mapToLong(PromotionRules.MissingRecords::offsets)
                                 .sum(),
-                pace.bytesPerSecond(),
-                lag > 0 && pace.gainPerSecond() > 0 && stopped == 0 && !link.isPaused()
-                        ? OptionalLong.of((long) Math.ceil(lag / pace.gainPerSecond()))
+                throughput.bytesPerSecond(),
+                lag > 0 && throughput.gainPerSecond() > 0 && stopped == 0 && !link.isPaused()
+                        ? OptionalLong.of((long) Math.ceil(lag / throughput.gainPerSecond()))
                         : OptionalLong.empty(),
                 notes.offsetsAgeSeconds(),
-                attention(stopped, promoted > 0 && promoted == copies.size()));
+                attention(stopped, promoted > 0 && promoted == mirrors.size()));
     }
 
     private List<String> attention(int stopped, boolean isFinished) {
@@ -72,15 +73,15 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
             all.add(name + "cannot read from its source: " + notes.source());
             return all;
         }
-        if (pace.keepsFailing() && failing(copies) > 0) {
-            all.add(name + "keeps failing to copy " + LinkErrors.plural(failing(copies), "partition") + see);
+        if (throughput.keepsFailing() && failing(mirrors) > 0) {
+            all.add(name + "keeps failing to copy " + LinkErrors.plural(failing(mirrors), "partition") + see);
         }
         if (!notes.topics().problems().isEmpty()) {
             all.add(name + "cannot copy or sync "
                     + LinkErrors.plural(notes.topics().problems().size(), "topic") + see);
         }
         if (!isFinished) {
-            Findings.sentences(notes.findings(), Findings::isLack, 3)
+            Findings.sentences(notes.findings(), Findings::isMissing, 3)
                     .forEach(sentence -> all.add("Link '" + link.name() + "': " + sentence));
         }
         return all;
@@ -92,12 +93,12 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
                 .problems()
                 .forEach((name, why) -> topics.put(
                         name, new DescribeLinks.Topic(name, DescribeLinks.State.NOT_COPIED, 0, why, List.of(), true)));
-        copies.forEach(copy -> topics.put(copy.name(), topic(copy)));
+        mirrors.forEach(mirror -> topics.put(mirror.name(), topic(mirror)));
         return List.copyOf(topics.values());
     }
 
-    private DescribeLinks.Topic topic(Copy copy) {
-        DescribeLinks.State state = switch (copy.state()) {
+    private DescribeLinks.Topic topic(MirrorTopic mirror) {
+        DescribeLinks.State state = switch (mirror.state()) {
             case COPYING -> DescribeLinks.State.COPYING;
             case CATCHING_UP, FORCING, SEALING -> DescribeLinks.State.PROMOTING;
             case PROMOTED -> DescribeLinks.State.PROMOTED;
@@ -105,45 +106,49 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Stats pa
         PromotionRules.Wait note = switch (state) {
             case NOT_COPIED, COPYING ->
                 new PromotionRules.Wait(
-                        notes.topics().problems().getOrDefault(copy.name(), ""),
-                        notes.topics().gone().contains(copy.name()));
-            case PROMOTING -> notes.waits().getOrDefault(copy.id(), PromotionRules.Wait.passing(beforeFirstStep(copy)));
-            case PROMOTED -> outcome(copy);
+                        notes.topics().problems().getOrDefault(mirror.name(), ""),
+                        notes.topics().gone().contains(mirror.name()));
+            case PROMOTING ->
+                notes.waits().getOrDefault(mirror.id(), PromotionRules.Wait.passing(beforeFirstStep(mirror)));
+            case PROMOTED -> outcome(mirror);
         };
         return new DescribeLinks.Topic(
-                copy.name(), state, copy.partitionCount(), note.why(), copy.partitions(), note.needsOperator());
+                mirror.name(), state, mirror.partitionCount(), note.why(), mirror.partitions(), note.needsOperator());
     }
 
     /** An unresponsive source can delay the first step by several timeouts. */
-    private static String beforeFirstStep(Copy copy) {
-        return copy.state() == CopyState.SEALING ? "" : "waits for the source to respond";
+    private static String beforeFirstStep(MirrorTopic mirror) {
+        return mirror.state() == CopyState.SEALING ? "" : "waits for the source to respond";
     }
 
-    private PromotionRules.Wait outcome(Copy copy) {
-        String outcome = copy.record().outcome();
-        PromotionRules.Lack lack = notes.lacks().get(copy.id());
+    private PromotionRules.Wait outcome(MirrorTopic mirror) {
+        String outcome = mirror.record().outcome();
+        PromotionRules.MissingRecords lack = notes.lacks().get(mirror.id());
         return lack == null
                 ? new PromotionRules.Wait(outcome, PromotionRules.namesLoss(outcome))
                 : new PromotionRules.Wait((outcome + " " + lack.text()).strip(), true);
     }
 
     private int count(Predicate<CopyState> wanted) {
-        return (int) copies.stream().map(Copy::state).filter(wanted).count();
+        return (int) mirrors.stream().map(MirrorTopic::state).filter(wanted).count();
     }
 
     /** The partitions that should be mirroring, but have no leader or no response from the source. */
-    static int failing(List<Copy> copies) {
-        int silent = copies.stream()
-                .filter(copy -> copy.state().isCopying())
-                .mapToInt(copy -> copy.partitionCount() - copy.partitions().size())
+    static int failing(List<MirrorTopic> mirrors) {
+        int silent = mirrors.stream()
+                .filter(mirror -> mirror.state().isCopying())
+                .mapToInt(
+                        mirror -> mirror.partitionCount() - mirror.partitions().size())
                 .sum();
         return silent
-                + (int) copying(copies)
+                + (int) copying(mirrors)
                         .filter(each -> each.state() == CopyStatus.State.FAILING)
                         .count();
     }
 
-    private static Stream<CopyStatus> copying(List<Copy> copies) {
-        return copies.stream().filter(copy -> copy.state().isCopying()).flatMap(copy -> copy.partitions().stream());
+    private static Stream<CopyStatus> copying(List<MirrorTopic> mirrors) {
+        return mirrors.stream()
+                .filter(mirror -> mirror.state().isCopying())
+                .flatMap(mirror -> mirror.partitions().stream());
     }
 }

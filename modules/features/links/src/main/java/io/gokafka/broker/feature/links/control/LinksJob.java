@@ -24,14 +24,14 @@ import java.util.function.Predicate;
 final class LinksJob {
     private static final Duration SAMPLE = Duration.ofSeconds(1);
 
-    private record Running(LinkRunner runner, Pace pace) {}
+    private record Running(LinkRunner runner, Throughput throughput) {}
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final ClusterCaller cluster;
     private final Map<UUID, Running> running = new ConcurrentHashMap<>();
     private volatile Map<ClusterImage.PartitionKey, CopyStatus> lastReports = Map.of();
 
-    LinksJob(LinkParts parts) {
+    LinksJob(LinkContext parts) {
         this.parts = parts;
         this.cluster = parts.cluster();
     }
@@ -86,7 +86,8 @@ final class LinksJob {
             if (!running.containsKey(link.id())) {
                 LinkRunner runner = new LinkRunner(link, parts);
                 running.put(
-                        link.id(), new Running(runner, new Pace(parts.nanos().getAsLong())));
+                        link.id(),
+                        new Running(runner, new Throughput(parts.nanos().getAsLong())));
                 runner.begin();
             }
         }
@@ -95,8 +96,10 @@ final class LinksJob {
     private void sample() throws InterruptedException {
         Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.poller().ask();
         lastReports = reports;
-        running.forEach((id, each) -> each.pace()
-                .add(Copy.allOf(cluster.image(), id, reports), parts.nanos().getAsLong()));
+        running.forEach((id, each) -> each.throughput()
+                .add(
+                        MirrorTopic.allOf(cluster.image(), id, reports),
+                        parts.nanos().getAsLong()));
     }
 
     /**
@@ -127,9 +130,9 @@ final class LinksJob {
         Optional<Running> run = Optional.ofNullable(running.get(link.id()));
         return new LinkViews(
                 link,
-                Copy.allOf(image, link.id(), reports),
+                MirrorTopic.allOf(image, link.id(), reports),
                 run.map(each -> each.runner().notes()).orElse(LinkNotes.NONE),
-                run.map(each -> each.pace().stats()).orElse(Pace.Stats.NONE),
+                run.map(each -> each.throughput().stats()).orElse(Throughput.Stats.NONE),
                 parts.states());
     }
 }

@@ -47,8 +47,9 @@ record PlacedGroups(ImportRound round, Marks marks) {
         Set<String> topics = new HashSet<>();
         Set<String> unplaced = findings.stream().map(Finding::topic).collect(Collectors.toSet());
         for (TopicPartition partition : partitions) {
-            ImportTerms.Copy copy = round.copies().get(partition.topic());
-            (copy != null && copy.ends().containsKey(partition.partition()) ? topics : unplaced).add(partition.topic());
+            ImportTerms.Mirror mirror = round.mirrors().get(partition.topic());
+            (mirror != null && mirror.ends().containsKey(partition.partition()) ? topics : unplaced)
+                    .add(partition.topic());
         }
         topics.removeAll(unplaced);
         return topics.stream().map(topic -> mark(group, topic)).toList();
@@ -63,7 +64,7 @@ record PlacedGroups(ImportRound round, Marks marks) {
 
     /** For a group whose topics are unknown: a finding, unless it has had the source's position in some topic. */
     Optional<Finding> unplaced(String group) {
-        return round.copies().keySet().stream().allMatch(topic -> isUnplaced(group, topic))
+        return round.mirrors().keySet().stream().allMatch(topic -> isUnplaced(group, topic))
                 ? Optional.of(Finding.of(Finding.Kind.FAILED, UNPLACED, group))
                 : Optional.empty();
     }
@@ -75,13 +76,13 @@ record PlacedGroups(ImportRound round, Marks marks) {
     /** All marks that these groups could have. */
     List<String> marksOf(Collection<String> groups) {
         return groups.stream()
-                .flatMap(group -> round.copies().keySet().stream().map(topic -> mark(group, topic)))
+                .flatMap(group -> round.mirrors().keySet().stream().map(topic -> mark(group, topic)))
                 .toList();
     }
 
     private String mark(String group, String topic) {
         return Marks.of(new ByteWriter()
                 .text(group)
-                .text(Objects.requireNonNull(round.copies().get(topic)).id().toString()));
+                .text(Objects.requireNonNull(round.mirrors().get(topic)).id().toString()));
     }
 }

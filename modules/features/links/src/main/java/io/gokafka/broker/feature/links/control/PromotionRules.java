@@ -30,24 +30,25 @@ final class PromotionRules {
     }
 
     /** What the source has beyond the offsets at which a topic was promoted. */
-    record Lack(long offsets, String text) {}
+    record MissingRecords(long offsets, String text) {}
 
     private PromotionRules() {}
 
     /** What a promotion must wait for on this cluster, regardless of the source. */
-    static Optional<Wait> obstacleHere(Copy copy) {
-        for (CopyStatus status : copy.partitions()) {
+    static Optional<Wait> obstacleHere(MirrorTopic mirror) {
+        for (CopyStatus status : mirror.partitions()) {
             if (status.state() == CopyStatus.State.STOPPED) {
                 return Optional.of(
                         new Wait("partition " + status.partition() + " has stopped: " + status.problem(), true));
             }
         }
-        return copy.isComplete() ? Optional.empty() : Optional.of(Wait.passing(leaderless(copy)));
+        return mirror.isComplete() ? Optional.empty() : Optional.of(Wait.passing(leaderless(mirror)));
     }
 
-    static String leaderless(Copy copy) {
+    static String leaderless(MirrorTopic mirror) {
         return "waits for the leaders of "
-                + LinkErrors.plural(copy.partitionCount() - copy.partitions().size(), "partition");
+                + LinkErrors.plural(
+                        mirror.partitionCount() - mirror.partitions().size(), "partition");
     }
 
     /**
@@ -55,22 +56,22 @@ final class PromotionRules {
      *
      * @param source the source's bounds, read after the mirror topic's end offsets
      */
-    static Optional<Wait> obstacle(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
-        Optional<Wait> here = obstacleHere(copy);
+    static Optional<Wait> obstacle(MirrorTopic mirror, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
+        Optional<Wait> here = obstacleHere(mirror);
         if (here.isPresent()) {
             return here;
         }
         long lag = 0;
         List<Integer> open = new ArrayList<>();
-        for (CopyStatus status : copy.partitions()) {
+        for (CopyStatus status : mirror.partitions()) {
             SourceLogs.Bounds bounds;
             try {
-                bounds = Objects.requireNonNull(source.get(copy.partition(status)))
+                bounds = Objects.requireNonNull(source.get(mirror.partition(status)))
                         .value();
             } catch (SourceException e) {
                 return Optional.of(sourceFailure(e));
             }
-            if (!copy.isOf(bounds.topicId()) || bounds.end() < status.end()) {
+            if (!mirror.isOf(bounds.topicId()) || bounds.end() < status.end()) {
                 return passing("the source is missing records in partition " + status.partition()
                         + " that the mirror topic has: wait for the source's leader" + FORCE);
             }
@@ -112,17 +113,17 @@ final class PromotionRules {
     /** What a promotion must wait for after the final copy of groups, queues, schemas, ACLs and quotas. */
     static Optional<Wait> obstacle(List<Finding> findings) {
         boolean needsOperator = findings.stream().anyMatch(Findings::needsOperator);
-        return Findings.sentences(findings, needsOperator ? Findings::needsOperator : Findings::isLack, 1).stream()
+        return Findings.sentences(findings, needsOperator ? Findings::needsOperator : Findings::isMissing, 1).stream()
                 .findFirst()
                 .map(why -> new Wait("waits until this is resolved: " + why, needsOperator));
     }
 
     /** The findings to include in a topic's outcome. They are few, because the metadata stores them for every topic. */
-    static List<String> notes(Copy copy, List<Finding> findings) {
+    static List<String> notes(MirrorTopic mirror, List<Finding> findings) {
         return Stream.concat(
-                        Findings.sentences(findings, finding -> finding.topic().equals(copy.name()), 5).stream(),
+                        Findings.sentences(findings, finding -> finding.topic().equals(mirror.name()), 5).stream(),
                         Findings.sentences(
-                                findings, finding -> finding.topic().isEmpty() && Findings.isLack(finding), 2)
+                                findings, finding -> finding.topic().isEmpty() && Findings.isMissing(finding), 2)
                                 .stream())
                 .toList();
     }
@@ -138,15 +139,16 @@ final class PromotionRules {
      * @param source the bounds that the source has reported since, possibly not for every partition
      * @param isForced whether the source's end offsets are unknown unless it has just responded
      */
-    static List<String> losses(Copy copy, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source, boolean isForced) {
+    static List<String> losses(
+            MirrorTopic mirror, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source, boolean isForced) {
         long lost = 0;
         boolean isExact = true;
         List<String> ranges = new ArrayList<>();
-        for (CopyStatus status : copy.partitions()) {
+        for (CopyStatus status : mirror.partitions()) {
             long end = status.sourceEnd().orElse(0);
-            if (source.get(copy.partition(status))
+            if (source.get(mirror.partition(status))
                             instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)
-                    && copy.isOf(bounds.topicId())) {
+                    && mirror.isOf(bounds.topicId())) {
                 end = sourceEnd(bounds, status);
             } else {
                 isExact = false;
@@ -165,7 +167,7 @@ final class PromotionRules {
             notes.add(
                     "The source did not report its end offsets. Any records it accepted after the last contact are lost.");
         }
-        long aborted = copy.partitions().stream()
+        long aborted = mirror.partitions().stream()
                 .filter(CopyStatus::hasOpenTransaction)
                 .count();
         if (aborted > 0) {
@@ -176,17 +178,17 @@ final class PromotionRules {
     }
 
     /** The source's current records that promoted topics are missing, by topic ID. A partition without a response counts as complete. */
-    static Map<UUID, Lack> lacks(
-            ClusterImage image, List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
-        Map<UUID, Lack> lacks = new HashMap<>();
+    static Map<UUID, MissingRecords> lacks(
+            ClusterImage image, List<MirrorTopic> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
+        Map<UUID, MissingRecords> lacks = new HashMap<>();
         Map<String, List<TopicPartition>> byTopic =
                 source.keySet().stream().sorted().collect(Collectors.groupingBy(TopicPartition::topic));
-        for (Copy copy : promoted) {
+        for (MirrorTopic mirror : promoted) {
             long offsets = 0;
             List<String> ranges = new ArrayList<>();
-            for (TopicPartition partition : byTopic.getOrDefault(copy.name(), List.of())) {
+            for (TopicPartition partition : byTopic.getOrDefault(mirror.name(), List.of())) {
                 if (source.get(partition) instanceof Outcome.Answered<SourceLogs.Bounds>(SourceLogs.Bounds bounds)) {
-                    long first = firstLacking(copy, partition.partition(), bounds);
+                    long first = firstMissing(mirror, partition.partition(), bounds);
                     if (first < bounds.end()) {
                         offsets += bounds.end() - first;
                         ranges.add(
@@ -196,14 +198,14 @@ final class PromotionRules {
             }
             if (offsets > 0) {
                 lacks.put(
-                        copy.id(),
-                        new Lack(
+                        mirror.id(),
+                        new MissingRecords(
                                 offsets,
                                 "The source now has " + LinkErrors.plural(offsets, "offset")
                                         + " missing from this topic ("
                                         + LinkErrors.some(ranges)
                                         + "). "
-                                        + ScheduleCopies.adviceOnLack(image, copy.name())
+                                        + ScheduleMirrors.adviceOnLack(image, mirror.name())
                                                 .orElse(
                                                         "Stop the producers at the source, and produce those records to this cluster.")));
             }
@@ -212,11 +214,11 @@ final class PromotionRules {
     }
 
     /** A partition is missing entirely if it was added after the promotion, or if the source has re-created its topic. */
-    private static long firstLacking(Copy copy, int partition, SourceLogs.Bounds source) {
-        if (partition >= copy.partitionCount() || !copy.isOf(source.topicId())) {
+    private static long firstMissing(MirrorTopic mirror, int partition, SourceLogs.Bounds source) {
+        if (partition >= mirror.partitionCount() || !mirror.isOf(source.topicId())) {
             return source.start();
         }
-        return copy.partitions().stream()
+        return mirror.partitions().stream()
                 .filter(status -> status.partition() == partition)
                 .mapToLong(status -> status.state() == CopyStatus.State.PROMOTED ? status.end() : source.start())
                 .findFirst()

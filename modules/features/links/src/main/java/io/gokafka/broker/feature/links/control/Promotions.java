@@ -48,9 +48,9 @@ final class Promotions {
     private record Quiet(List<Long> ends, long sinceNanos) {}
 
     /** Copies groups, queues, schemas, ACLs and quotas for the last time. */
-    interface LastCopy {
+    interface FinalSync {
         /** Returns the remaining differences. */
-        List<Finding> copy(LinkSet link, Source open, List<Copy> copies, ImportRound.Mode mode)
+        List<Finding> copy(LinkSet link, Source open, List<MirrorTopic> mirrors, ImportRound.Mode mode)
                 throws InterruptedException;
 
         /** The findings of the last periodic sync. */
@@ -60,14 +60,14 @@ final class Promotions {
         List<Finding> unplaced();
     }
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final ClusterCaller cluster;
     private final SourceConnection source;
-    private final LastCopy state;
+    private final FinalSync state;
     private final Map<UUID, Quiet> quiet = new HashMap<>();
     private final Map<UUID, Wait> waits = new ConcurrentHashMap<>();
 
-    Promotions(LinkParts parts, SourceConnection source, LastCopy state) {
+    Promotions(LinkContext parts, SourceConnection source, FinalSync state) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.source = source;
@@ -80,21 +80,23 @@ final class Promotions {
     }
 
     /** Takes the steps that are possible now. Returns true if a promotion is about to finish, so that the next pass should follow soon. */
-    boolean pass(LinkSet link, List<Copy> copies) throws InterruptedException {
-        List<Copy> catchingUp = inState(copies, CopyState.CATCHING_UP);
-        quiet.keySet().retainAll(catchingUp.stream().map(Copy::id).collect(Collectors.toSet()));
-        copies.stream().filter(copy -> copy.state() == CopyState.COPYING).forEach(copy -> waits.remove(copy.id()));
-        List<LinkDecisions.Step> steps = new ArrayList<>(complete(link, inState(copies, CopyState.SEALING)));
-        List<LinkDecisions.Step> forced = force(link, inState(copies, CopyState.FORCING));
+    boolean pass(LinkSet link, List<MirrorTopic> mirrors) throws InterruptedException {
+        List<MirrorTopic> catchingUp = inState(mirrors, CopyState.CATCHING_UP);
+        quiet.keySet().retainAll(catchingUp.stream().map(MirrorTopic::id).collect(Collectors.toSet()));
+        mirrors.stream()
+                .filter(mirror -> mirror.state() == CopyState.COPYING)
+                .forEach(mirror -> waits.remove(mirror.id()));
+        List<LinkDecisions.Step> steps = new ArrayList<>(complete(link, inState(mirrors, CopyState.SEALING)));
+        List<LinkDecisions.Step> forced = force(link, inState(mirrors, CopyState.FORCING));
         if (!forced.isEmpty()
-                && copies.stream().filter(copy -> copy.state().isCopying()).count() == forced.size()) {
+                && mirrors.stream().filter(mirror -> mirror.state().isCopying()).count() == forced.size()) {
             new LinkMarks(cluster, link.id(), SchemaCopier.MARKS).change(List.of(FAILED_OVER), List.of());
         }
         steps.addAll(forced);
         advance(link, steps);
         boolean hasCaughtUp = false;
-        for (List<Copy> together : catchingUp.stream()
-                .collect(Collectors.groupingBy(copy -> copy.record().outcome(), TreeMap::new, Collectors.toList()))
+        for (List<MirrorTopic> together : catchingUp.stream()
+                .collect(Collectors.groupingBy(mirror -> mirror.record().outcome(), TreeMap::new, Collectors.toList()))
                 .values()) {
             List<LinkDecisions.Step> caughtUp = catchUp(link, together);
             advance(link, caughtUp);
@@ -103,7 +105,7 @@ final class Promotions {
         return !steps.isEmpty()
                 || hasCaughtUp
                 || !quiet.isEmpty()
-                || inState(copies, CopyState.SEALING).stream().anyMatch(Copy::isComplete);
+                || inState(mirrors, CopyState.SEALING).stream().anyMatch(MirrorTopic::isComplete);
     }
 
     private void advance(LinkSet link, List<LinkDecisions.Step> steps) throws InterruptedException {
@@ -125,147 +127,149 @@ final class Promotions {
     }
 
     /** Either one step for every topic in a promotion, or none. */
-    private List<LinkDecisions.Step> catchUp(LinkSet link, List<Copy> copies) throws InterruptedException {
+    private List<LinkDecisions.Step> catchUp(LinkSet link, List<MirrorTopic> mirrors) throws InterruptedException {
         if (link.isPaused()) {
-            return hold(copies, new Wait("waits for the link to be resumed", true));
+            return hold(mirrors, new Wait("waits for the link to be resumed", true));
         }
         try {
             return source.read(
                     link,
-                    open -> areLevel(open, copies)
-                                    && copies.stream()
+                    open -> areCaughtUp(open, mirrors)
+                                    && mirrors.stream()
                                                     .filter(this::hasBeenQuiet)
                                                     .count()
-                                            == copies.size()
-                            ? finish(link, open, copies)
+                                            == mirrors.size()
+                            ? finish(link, open, mirrors)
                             : List.of());
         } catch (SourceException | RequestException e) {
-            return hold(copies, PromotionRules.sourceFailure(e));
+            return hold(mirrors, PromotionRules.sourceFailure(e));
         }
     }
 
     /** The state is read after the last record, and the end offsets are then compared again. */
-    private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<Copy> copies) throws InterruptedException {
+    private List<LinkDecisions.Step> finish(LinkSet link, Source open, List<MirrorTopic> mirrors)
+            throws InterruptedException {
         // New source partitions invalidate the steps, because the topic must grow here first.
-        Set<String> names = copies.stream().map(Copy::name).collect(Collectors.toSet());
+        Set<String> names = mirrors.stream().map(MirrorTopic::name).collect(Collectors.toSet());
         Map<String, String> problems = new TopicFollower(cluster, parts.clock())
                 .follow(link, open, names::contains)
                 .problems();
         for (Map.Entry<String, String> problem : problems.entrySet()) {
             return hold(
-                    copies,
+                    mirrors,
                     Wait.passing("waits for the source's partitions and settings for " + problem.getKey() + ": "
                             + problem.getValue()));
         }
-        List<Finding> findings = state.copy(link, open, copies, ImportRound.Mode.PROMOTE);
+        List<Finding> findings = state.copy(link, open, mirrors, ImportRound.Mode.PROMOTE);
         Optional<Wait> wait = PromotionRules.obstacle(findings);
         if (wait.isPresent()) {
-            return hold(copies, wait.get());
+            return hold(mirrors, wait.get());
         }
-        return areLevel(open, copies)
-                ? copies.stream()
-                        .map(copy -> step(copy, CopyState.SEALING, notes(copy, findings)))
+        return areCaughtUp(open, mirrors)
+                ? mirrors.stream()
+                        .map(mirror -> step(mirror, CopyState.SEALING, notes(mirror, findings)))
                         .toList()
                 : List.of();
     }
 
-    private List<String> notes(Copy copy, List<Finding> findings) {
+    private List<String> notes(MirrorTopic mirror, List<Finding> findings) {
         return Stream.concat(
-                        ScheduleCopies.noteOnPause(cluster.image(), copy.name()).stream(),
-                        PromotionRules.notes(copy, findings).stream())
+                        ScheduleMirrors.noteOnPause(cluster.image(), mirror.name()).stream(),
+                        PromotionRules.notes(mirror, findings).stream())
                 .toList();
     }
 
     /** Whether every mirror topic has all of the source's records. */
-    private boolean areLevel(Source open, List<Copy> copies) {
-        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(open, copies);
-        Map<Copy, Wait> behind = new LinkedHashMap<>();
-        copies.forEach(copy -> PromotionRules.obstacleHere(copy)
-                .or(() -> ScheduleCopies.obstacle(cluster.image(), copy.name()))
-                .or(() -> PromotionRules.obstacle(copy, bounds))
-                .ifPresent(wait -> behind.put(copy, wait)));
+    private boolean areCaughtUp(Source open, List<MirrorTopic> mirrors) {
+        Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = MirrorTopic.bounds(open, mirrors);
+        Map<MirrorTopic, Wait> behind = new LinkedHashMap<>();
+        mirrors.forEach(mirror -> PromotionRules.obstacleHere(mirror)
+                .or(() -> ScheduleMirrors.obstacle(cluster.image(), mirror.name()))
+                .or(() -> PromotionRules.obstacle(mirror, bounds))
+                .ifPresent(wait -> behind.put(mirror, wait)));
         if (!behind.isEmpty()) {
-            List<String> names = behind.keySet().stream().map(Copy::name).toList();
+            List<String> names = behind.keySet().stream().map(MirrorTopic::name).toList();
             Wait ofOthers = new Wait(
                     "will be promoted together with " + LinkErrors.some(names),
                     behind.values().stream().anyMatch(Wait::needsOperator));
-            copies.forEach(copy -> hold(List.of(copy), behind.getOrDefault(copy, ofOthers)));
+            mirrors.forEach(mirror -> hold(List.of(mirror), behind.getOrDefault(mirror, ofOthers)));
         }
         return behind.isEmpty();
     }
 
-    private boolean hasBeenQuiet(Copy copy) {
+    private boolean hasBeenQuiet(MirrorTopic mirror) {
         Quiet now = new Quiet(
-                copy.partitions().stream().map(CopyStatus::end).toList(),
+                mirror.partitions().stream().map(CopyStatus::end).toList(),
                 parts.nanos().getAsLong());
-        Quiet since = quiet.merge(copy.id(), now, (old, _) -> old.ends().equals(now.ends()) ? old : now);
+        Quiet since = quiet.merge(mirror.id(), now, (old, _) -> old.ends().equals(now.ends()) ? old : now);
         return now.sinceNanos() - since.sinceNanos() >= QUIET_NANOS;
     }
 
     /** Returns no steps. */
-    private List<LinkDecisions.Step> hold(List<Copy> copies, Wait wait) {
-        for (Copy copy : copies) {
-            quiet.remove(copy.id());
-            waits.put(copy.id(), wait);
+    private List<LinkDecisions.Step> hold(List<MirrorTopic> mirrors, Wait wait) {
+        for (MirrorTopic mirror : mirrors) {
+            quiet.remove(mirror.id());
+            waits.put(mirror.id(), wait);
         }
         return List.of();
     }
 
-    private List<LinkDecisions.Step> force(LinkSet link, List<Copy> copies) throws InterruptedException {
-        Function<Copy, List<String>> notes = copies.isEmpty() ? _ -> List.of() : lastState(link, copies);
+    private List<LinkDecisions.Step> force(LinkSet link, List<MirrorTopic> mirrors) throws InterruptedException {
+        Function<MirrorTopic, List<String>> notes = mirrors.isEmpty() ? _ -> List.of() : lastState(link, mirrors);
         List<LinkDecisions.Step> steps = new ArrayList<>();
-        for (Copy copy : copies) {
+        for (MirrorTopic mirror : mirrors) {
             List<String> outcome = new ArrayList<>(List.of(FORCED));
-            outcome.addAll(notes.apply(copy));
+            outcome.addAll(notes.apply(mirror));
             outcome.addAll(Findings.sentences(
                     state.unplaced(),
-                    group -> group.topic().isEmpty() || group.topic().equals(copy.name())));
-            steps.add(step(copy, CopyState.SEALING, outcome));
+                    group -> group.topic().isEmpty() || group.topic().equals(mirror.name())));
+            steps.add(step(mirror, CopyState.SEALING, outcome));
         }
         return steps;
     }
 
     /** A forced promotion tries once, or not at all if the source is known to be down. */
-    private Function<Copy, List<String>> lastState(LinkSet link, List<Copy> copies) throws InterruptedException {
+    private Function<MirrorTopic, List<String>> lastState(LinkSet link, List<MirrorTopic> mirrors)
+            throws InterruptedException {
         if (!isWorthAsking(link)) {
             return stale(link, link.isPaused() ? "the link was paused" : "the source did not respond");
         }
         try {
-            List<Finding> findings = source.read(link, open -> state.copy(link, open, copies, ImportRound.Mode.FORCE));
-            Function<Copy, List<String>> incomplete = stale(link, "a partition was stopped or had no leader");
-            return copy -> PromotionRules.obstacleHere(copy).isPresent()
-                    ? incomplete.apply(copy)
-                    : PromotionRules.notes(copy, findings);
+            List<Finding> findings = source.read(link, open -> state.copy(link, open, mirrors, ImportRound.Mode.FORCE));
+            Function<MirrorTopic, List<String>> incomplete = stale(link, "a partition was stopped or had no leader");
+            return mirror -> PromotionRules.obstacleHere(mirror).isPresent()
+                    ? incomplete.apply(mirror)
+                    : PromotionRules.notes(mirror, findings);
         } catch (SourceException | RequestException e) {
             return stale(link, LinkErrors.text(e));
         }
     }
 
     /** Also reports what was missing before the source went down. */
-    private Function<Copy, List<String>> stale(LinkSet link, String why) {
+    private Function<MirrorTopic, List<String>> stale(LinkSet link, String why) {
         List<Finding> missing =
                 state.known().stream().filter(Findings::needsOperator).toList();
         List<String> offsets = link.scope().groups().isEmpty() ? List.of() : List.of(PromotionRules.staleOffsets(why));
-        return copy -> Stream.concat(offsets.stream(), PromotionRules.notes(copy, missing).stream())
+        return mirror -> Stream.concat(offsets.stream(), PromotionRules.notes(mirror, missing).stream())
                 .toList();
     }
 
-    private List<LinkDecisions.Step> complete(LinkSet link, List<Copy> copies) throws InterruptedException {
-        List<Copy> sealed = new ArrayList<>();
-        for (Copy copy : copies) {
-            if (!copy.isComplete()) {
-                waits.put(copy.id(), Wait.passing(PromotionRules.leaderless(copy)));
-            } else if (copy.partitions().stream().allMatch(each -> each.state() == CopyStatus.State.PROMOTED)) {
-                sealed.add(copy);
+    private List<LinkDecisions.Step> complete(LinkSet link, List<MirrorTopic> mirrors) throws InterruptedException {
+        List<MirrorTopic> sealed = new ArrayList<>();
+        for (MirrorTopic mirror : mirrors) {
+            if (!mirror.isComplete()) {
+                waits.put(mirror.id(), Wait.passing(PromotionRules.leaderless(mirror)));
+            } else if (mirror.partitions().stream().allMatch(each -> each.state() == CopyStatus.State.PROMOTED)) {
+                sealed.add(mirror);
             }
         }
         Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = sealed.isEmpty() ? Map.of() : lastBounds(link, sealed);
         return sealed.stream()
-                .map(copy -> {
-                    String outcome = copy.record().outcome();
-                    List<String> losses = PromotionRules.losses(copy, bounds, outcome.startsWith(FORCED));
+                .map(mirror -> {
+                    String outcome = mirror.record().outcome();
+                    List<String> losses = PromotionRules.losses(mirror, bounds, outcome.startsWith(FORCED));
                     return step(
-                            copy,
+                            mirror,
                             CopyState.PROMOTED,
                             Stream.concat(Stream.of(outcome), losses.stream()).toList());
                 })
@@ -273,10 +277,10 @@ final class Promotions {
     }
 
     /** Reveals records that a producer wrote to the source despite the promotion. */
-    private Map<TopicPartition, Outcome<SourceLogs.Bounds>> lastBounds(LinkSet link, List<Copy> copies)
+    private Map<TopicPartition, Outcome<SourceLogs.Bounds>> lastBounds(LinkSet link, List<MirrorTopic> mirrors)
             throws InterruptedException {
         try {
-            return isWorthAsking(link) ? source.read(link, open -> Copy.bounds(open, copies)) : Map.of();
+            return isWorthAsking(link) ? source.read(link, open -> MirrorTopic.bounds(open, mirrors)) : Map.of();
         } catch (SourceException | RequestException e) {
             return Map.of();
         }
@@ -286,15 +290,15 @@ final class Promotions {
         return !link.isPaused() && source.problem().isEmpty();
     }
 
-    private static LinkDecisions.Step step(Copy copy, CopyState next, List<String> outcome) {
+    private static LinkDecisions.Step step(MirrorTopic mirror, CopyState next, List<String> outcome) {
         return new LinkDecisions.Step(
-                copy.record(),
-                copy.partitionCount(),
+                mirror.record(),
+                mirror.partitionCount(),
                 next,
                 String.join(" ", outcome).strip());
     }
 
-    private static List<Copy> inState(List<Copy> copies, CopyState state) {
-        return copies.stream().filter(copy -> copy.state() == state).toList();
+    private static List<MirrorTopic> inState(List<MirrorTopic> mirrors, CopyState state) {
+        return mirrors.stream().filter(mirror -> mirror.state() == state).toList();
     }
 }

@@ -45,13 +45,13 @@ final class SchemaCopier implements AutoCloseable {
     /** {@code revision} is empty if no registry was read. */
     record Copied(LinkSet link, Optional<String> revision, List<Finding> findings, int versions) {}
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final SourceConnection source;
     private final ReentrantLock lock = new ReentrantLock(true);
     private volatile @Nullable Copied last;
     private long dueAt;
 
-    SchemaCopier(LinkParts parts) {
+    SchemaCopier(LinkContext parts) {
         this.parts = parts;
         this.source = new SourceConnection(parts.sources());
     }
@@ -117,7 +117,7 @@ final class SchemaCopier implements AutoCloseable {
                 round.findings(),
                 round.tally(RegistryContent.class).entries());
         if (mode != ImportRound.Mode.COMPARE) {
-            if (!revision.isEmpty() && copied.findings().stream().noneMatch(Findings::isLack)) {
+            if (!revision.isEmpty() && copied.findings().stream().noneMatch(Findings::isMissing)) {
                 new LinkMarks(parts.cluster(), link.id(), MARKS).change(List.of(GUARDED), List.of());
             }
             long now = parts.nanos().getAsLong();
@@ -138,7 +138,8 @@ final class SchemaCopier implements AutoCloseable {
                 copied.findings(),
                 finding -> finding.kind() == Finding.Kind.FAILED
                         || (isGuarded
-                                && (finding.kind() == Finding.Kind.OBSTACLE || (isUnread && Findings.isLack(finding)))),
+                                && (finding.kind() == Finding.Kind.OBSTACLE
+                                        || (isUnread && Findings.isMissing(finding)))),
                 1);
         if (!why.isEmpty()) {
             throw new RequestException(ErrorCode.UNAVAILABLE, why.getFirst());

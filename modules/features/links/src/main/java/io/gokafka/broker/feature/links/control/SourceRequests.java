@@ -11,9 +11,9 @@ import io.gokafka.api.request.SourceContact;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceSettings;
-import io.gokafka.broker.feature.links.copy.PartitionCopies;
 import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.feature.links.metadata.LinkSource;
+import io.gokafka.broker.feature.links.mirror.MirrorPartitions;
 import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.request.ClusterCaller;
@@ -28,23 +28,23 @@ final class SourceRequests {
     /** Each such request holds connections and a list of all the source's partitions. */
     private static final int AT_ONCE = 4;
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private final Kernel kernel;
     private final ClusterCaller cluster;
     private final LinkSources sources;
-    private final PartitionCopies copies;
+    private final MirrorPartitions mirrors;
     private final Semaphore slots = new Semaphore(AT_ONCE);
 
-    SourceRequests(LinkParts parts, LinkSources sources, PartitionCopies copies) {
+    SourceRequests(LinkContext parts, LinkSources sources, MirrorPartitions mirrors) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.kernel = cluster.kernel();
         this.sources = sources;
-        this.copies = copies;
+        this.mirrors = mirrors;
     }
 
     CheckLink.Result check(CheckLink request) throws InterruptedException {
-        copies.requireSupport();
+        mirrors.requireSupport();
         LinkDecisions.check(request.scope());
         return read(request.source(), source -> new LinkCheck(parts, source, request.scope()).run());
     }

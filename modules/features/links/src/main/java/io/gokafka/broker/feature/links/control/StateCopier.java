@@ -48,14 +48,14 @@ final class StateCopier {
 
     private record Remembered(List<Finding> findings, long atNanos) {}
 
-    private final LinkParts parts;
+    private final LinkContext parts;
     private Set<Finding> unplaced = Set.of();
     private @Nullable Remembered refusedSettings;
     private @Nullable Remembered missingUsers;
     private @Nullable Remembered hiddenNames;
     private @Nullable LinkScope checkedScope;
 
-    StateCopier(LinkParts parts) {
+    StateCopier(LinkContext parts) {
         this.parts = parts;
     }
 
@@ -72,32 +72,32 @@ final class StateCopier {
      * The mirror topics whose positions may be imported. Topics that the source has deleted or re-created are omitted. So are leaderless
      * partitions, and stopped ones, where the source's offsets may refer to different records.
      */
-    static Map<String, ImportTerms.Copy> targets(Source source, List<Copy> copies) {
+    static Map<String, ImportTerms.Mirror> targets(Source source, List<MirrorTopic> mirrors) {
         Map<String, UUID> ids = new HashMap<>();
         source.topics().list().forEach(topic -> ids.put(topic.name(), topic.id()));
-        Map<String, ImportTerms.Copy> targets = new TreeMap<>();
-        for (Copy copy : copies) {
-            if (Stream.ofNullable(ids.get(copy.name())).anyMatch(copy::isOf)) {
-                Map<Integer, Long> ends = copy.partitions().stream()
+        Map<String, ImportTerms.Mirror> targets = new TreeMap<>();
+        for (MirrorTopic mirror : mirrors) {
+            if (Stream.ofNullable(ids.get(mirror.name())).anyMatch(mirror::isOf)) {
+                Map<Integer, Long> ends = mirror.partitions().stream()
                         .filter(status -> status.state() != CopyStatus.State.STOPPED)
                         .collect(Collectors.toMap(CopyStatus::partition, CopyStatus::end));
-                targets.put(copy.name(), new ImportTerms.Copy(copy.id(), ends));
+                targets.put(mirror.name(), new ImportTerms.Mirror(mirror.id(), ends));
             }
         }
         return targets;
     }
 
     /** A link's mirror topics, for a round that imports no positions. */
-    static Map<String, ImportTerms.Copy> withoutPartitions(List<CopySet> copies) {
-        return copies.stream()
-                .collect(Collectors.toMap(CopySet::name, copy -> new ImportTerms.Copy(copy.topic(), Map.of())));
+    static Map<String, ImportTerms.Mirror> withoutPartitions(List<CopySet> mirrors) {
+        return mirrors.stream()
+                .collect(Collectors.toMap(CopySet::name, mirror -> new ImportTerms.Mirror(mirror.topic(), Map.of())));
     }
 
     /** Reports the topics that {@link #targets} omitted, because a promotion must not overlook their groups. */
-    static void noteUnlisted(ImportRound round, List<Copy> copies) {
-        copies.stream()
-                .map(Copy::name)
-                .filter(name -> !round.copies().containsKey(name))
+    static void noteUnlisted(ImportRound round, List<MirrorTopic> mirrors) {
+        mirrors.stream()
+                .map(MirrorTopic::name)
+                .filter(name -> !round.mirrors().containsKey(name))
                 .forEach(name -> round.add(Finding.of(
                         Finding.Kind.FAILED,
                         ImportRound.CANNOT_COPY + "group offsets for topics that the source does not list",
@@ -107,11 +107,11 @@ final class StateCopier {
     /** Returns whether the positions of all groups were copied. The findings go to the round. */
     boolean copy(ImportRound round, Source source) throws InterruptedException {
         boolean hasGroups = true;
-        if (!round.scope().groups().isEmpty() && !round.copies().isEmpty()) {
+        if (!round.scope().groups().isEmpty() && !round.mirrors().isEmpty()) {
             GroupCopier groups = new GroupCopier(round, source);
             boolean isListed = groups.copyPositions();
             noteUnplaced(round, groups.unplaced(), isListed);
-            hasGroups = round.findings().stream().noneMatch(Findings::isLack);
+            hasGroups = round.findings().stream().noneMatch(Findings::isMissing);
             if (isListed && round.knows(GroupConfigs.class) && !repeat(refusedSettings, round)) {
                 var _ = round.attempt("group settings", () -> {
                     List<Finding> refused = new GroupSettingsCopier(round, source, groups.seen()).copy();
@@ -147,7 +147,7 @@ final class StateCopier {
                     .filter(old -> !isListed
                             || (old.topic().isEmpty()
                                     ? round.mode() != ImportRound.Mode.FOLLOW
-                                    : !round.copies().containsKey(old.topic())));
+                                    : !round.mirrors().containsKey(old.topic())));
             unplaced = Stream.concat(kept, found.stream()).collect(Collectors.toSet());
         }
     }

@@ -53,17 +53,17 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
      * @throws SourceException if the source does not list its topics
      */
     Followed follow(LinkSet link, Source source, Predicate<String> wanted) throws InterruptedException {
-        Map<String, Copy> copies = new HashMap<>();
-        Copy.allOf(cluster.image(), link.id(), Map.of()).forEach(copy -> copies.put(copy.name(), copy));
+        Map<String, MirrorTopic> mirrors = new HashMap<>();
+        MirrorTopic.allOf(cluster.image(), link.id(), Map.of()).forEach(mirror -> mirrors.put(mirror.name(), mirror));
         Set<String> finished = cluster.image().copies().ownedBy(link.id()).stream()
-                .filter(copy -> !copy.state().isCopying())
+                .filter(mirror -> !mirror.state().isCopying())
                 .map(CopySet::name)
                 .collect(Collectors.toSet());
         List<SourceTopics.Topic> topics = source.topics().list().stream()
-                .filter(NamePatterns.topicsOf(link.scope()).or(topic -> copies.containsKey(topic.name())))
+                .filter(NamePatterns.topicsOf(link.scope()).or(topic -> mirrors.containsKey(topic.name())))
                 .filter(topic -> wanted.test(topic.name()) && !finished.contains(topic.name()))
                 .toList();
-        Set<String> absent = new TreeSet<>(copies.keySet());
+        Set<String> absent = new TreeSet<>(mirrors.keySet());
         absent.removeIf(name -> !wanted.test(name) || finished.contains(name));
         topics.forEach(topic -> absent.remove(topic.name()));
         Map<String, Outcome<SourceTopics.Settings>> settings = source.topics()
@@ -78,13 +78,13 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
                 followed.leftOut()
                         .addAll(CopiedSettings.of(own, hasSchemas, canTier()).findings(topic.name()));
                 if (cluster.kernel().security().authorizer().mode() != SecurityMode.OFF) {
-                    ScheduleCopies.checkTarget(cluster.image(), link, own.effective());
+                    ScheduleMirrors.checkTarget(cluster.image(), link, own.effective());
                 }
-                Copy copy = copies.get(topic.name());
-                if (copy == null) {
+                MirrorTopic mirror = mirrors.get(topic.name());
+                if (mirror == null) {
                     create(link, topic, own, hasSchemas);
-                } else if (copy.isOf(topic.id())) {
-                    update(copy, topic, own, hasSchemas);
+                } else if (mirror.isOf(topic.id())) {
+                    update(mirror, topic, own, hasSchemas);
                 } else {
                     noteGone(followed, topic.name(), "has deleted and re-created the topic");
                 }
@@ -138,7 +138,7 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         int factor = link.scope().replicationFactor();
         MetadataAccess metadata = cluster.kernel().metadata();
         // With the default retention, the trial could exceed a limit that the mirror topic itself respects.
-        Map<String, String> retention = new HashMap<>(CopiedSettings.ofNewCopy(settings, hasSchemas, canTier(), 1));
+        Map<String, String> retention = new HashMap<>(CopiedSettings.ofNewMirror(settings, hasSchemas, canTier(), 1));
         retention.keySet().retainAll(Set.of("retention.ms", "cleanup.policy"));
         CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, retention, true);
         int replicas = cluster.committed(metadata.createTopic(trial))
@@ -149,22 +149,23 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
                 topic.name(),
                 topic.partitions(),
                 factor,
-                CopiedSettings.ofNewCopy(settings, hasSchemas, canTier(), replicas),
+                CopiedSettings.ofNewMirror(settings, hasSchemas, canTier(), replicas),
                 false);
         var _ = cluster.committed(metadata.createCopy(request, link.id(), sourceId));
         LOG.log(System.Logger.Level.INFO, "Link {0} started copying topic {1}", link.name(), topic.name());
     }
 
-    private void update(Copy copy, SourceTopics.Topic topic, SourceTopics.Settings settings, boolean hasSchemas)
+    private void update(
+            MirrorTopic mirror, SourceTopics.Topic topic, SourceTopics.Settings settings, boolean hasSchemas)
             throws InterruptedException {
-        if (topic.partitions() > copy.partitionCount()) {
-            var _ = cluster.committed(cluster.kernel().metadata().growCopy(copy.id(), topic.partitions()));
+        if (topic.partitions() > mirror.partitionCount()) {
+            var _ = cluster.committed(cluster.kernel().metadata().growCopy(mirror.id(), topic.partitions()));
         }
         CopiedSettings followed = CopiedSettings.of(settings, hasSchemas, canTier());
         TopicConfig.Retention usual = cluster.kernel().metadata().defaultRetention();
-        if (!LinkDecisions.configure(cluster.image(), copy.id(), followed, usual, clock.millis())
+        if (!LinkDecisions.configure(cluster.image(), mirror.id(), followed, usual, clock.millis())
                 .isEmpty()) {
-            cluster.change(image -> LinkDecisions.configure(image, copy.id(), followed, usual, clock.millis()));
+            cluster.change(image -> LinkDecisions.configure(image, mirror.id(), followed, usual, clock.millis()));
         }
     }
 }

@@ -13,13 +13,13 @@ final class CopiedProtectionTest {
     @Test
     void aNewCopyInheritsTheGuardAndThenKeepsItsOwn() {
         SourceTopics.Settings guarded = new SourceTopics.Settings(Map.of(GUARD, "true"), Set.of(GUARD));
-        Map<String, String> copy = CopiedSettings.ofNewCopy(guarded, false, false, 3);
+        Map<String, String> mirror = CopiedSettings.ofNewMirror(guarded, false, false, 3);
         CopiedSettings.of(new SourceTopics.Settings(Map.of(GUARD, "false"), Set.of()), false, false)
-                .applyTo(copy);
-        assertEquals("true", copy.get(GUARD));
+                .applyTo(mirror);
+        assertEquals("true", mirror.get(GUARD));
 
-        copy.put(GUARD, "false");
-        CopiedSettings.of(guarded, false, false).applyTo(copy);
-        assertEquals("false", copy.get(GUARD));
+        mirror.put(GUARD, "false");
+        CopiedSettings.of(guarded, false, false).applyTo(mirror);
+        assertEquals("false", mirror.get(GUARD));
     }
 }

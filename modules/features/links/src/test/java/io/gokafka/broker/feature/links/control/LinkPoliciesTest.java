@@ -48,7 +48,7 @@ final class LinkPoliciesTest {
         assertTrue(PromotionRules.obstacle(copy(true), bounds(ID, 10, 10)).isPresent());
         assertTrue(PromotionRules.obstacle(copy(false), bounds(new UUID(2, 2), 10, 10))
                 .isPresent());
-        assertTrue(PromotionRules.obstacle(new Copy(copy(false).record(), 1, List.of()), bounds(ID, 10, 10))
+        assertTrue(PromotionRules.obstacle(new MirrorTopic(copy(false).record(), 1, List.of()), bounds(ID, 10, 10))
                 .isPresent());
     }
 
@@ -57,7 +57,8 @@ final class LinkPoliciesTest {
         OptionalLong none = OptionalLong.empty();
         CopyStatus fresh = new CopyStatus(ID, 0, CopyStatus.State.COPYING, 10, none, false, 0, "", none);
         CopyStatus collected = LeaderPoller.withKnownEnd(fresh, 10L, Optional.of(CopyState.CATCHING_UP));
-        assertTrue(PromotionRules.obstacle(new Copy(copy(false).record(), 1, List.of(collected)), bounds(ID, 10, 10))
+        assertTrue(PromotionRules.obstacle(
+                        new MirrorTopic(copy(false).record(), 1, List.of(collected)), bounds(ID, 10, 10))
                 .isPresent());
         assertEquals(
                 OptionalLong.of(12),
@@ -77,7 +78,7 @@ final class LinkPoliciesTest {
     void aPromotionCountsUpToTheHighestKnownSourceEnd() {
         CopyStatus status = new CopyStatus(
                 ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(13), false, 0, "", OptionalLong.empty());
-        Copy behind = new Copy(copy(false).record(), 1, List.of(status));
+        MirrorTopic behind = new MirrorTopic(copy(false).record(), 1, List.of(status));
         assertTrue(PromotionRules.obstacle(behind, bounds(ID, 10, 10))
                 .orElseThrow()
                 .why()
@@ -90,10 +91,11 @@ final class LinkPoliciesTest {
     @Test
     void aCopyHasTheDelayOfItsSource() {
         Map<String, String> delayed = Map.of("delivery.delay.ms", "5", "message.timestamp.type", "LogAppendTime");
-        assertEquals(delayed, CopiedSettings.ofNewCopy(new SourceTopics.Settings(delayed, Set.of()), false, false, 1));
+        assertEquals(
+                delayed, CopiedSettings.ofNewMirror(new SourceTopics.Settings(delayed, Set.of()), false, false, 1));
         assertEquals(
                 Map.of(),
-                CopiedSettings.ofNewCopy(
+                CopiedSettings.ofNewMirror(
                         new SourceTopics.Settings(Map.of("delivery.delay.ms", "0"), Set.of()), false, false, 1));
     }
 
@@ -104,28 +106,28 @@ final class LinkPoliciesTest {
                 Set.of());
         assertEquals(
                 Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"),
-                CopiedSettings.ofNewCopy(source, false, false, 1));
-        assertEquals("2", CopiedSettings.ofNewCopy(source, false, false, 3).get("min.insync.replicas"));
+                CopiedSettings.ofNewMirror(source, false, false, 1));
+        assertEquals("2", CopiedSettings.ofNewMirror(source, false, false, 3).get("min.insync.replicas"));
     }
 
     @Test
     void aCopyIsTieredAsItsSourceUntilTheCopyHasASwitchOfItsOwn() {
         Map<String, String> tiered = Map.of("remote.storage.enable", "true", "local.retention.ms", "5");
         SourceTopics.Settings source = new SourceTopics.Settings(tiered, Set.of("remote.storage.enable"));
-        assertEquals(tiered, CopiedSettings.ofNewCopy(source, false, true, 1));
-        assertEquals(Map.of(), CopiedSettings.ofNewCopy(source, false, false, 1));
+        assertEquals(tiered, CopiedSettings.ofNewMirror(source, false, true, 1));
+        assertEquals(Map.of(), CopiedSettings.ofNewMirror(source, false, false, 1));
         assertEquals(
                 List.of("remote.storage.enable=true"),
                 CopiedSettings.of(source, false, false).leftOut());
 
         Map<String, String> off = Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true");
-        Map<String, String> copy = new HashMap<>(off);
-        CopiedSettings.of(source, false, true).applyTo(copy);
-        assertEquals(off, copy);
-        copy = new HashMap<>(tiered);
+        Map<String, String> mirror = new HashMap<>(off);
+        CopiedSettings.of(source, false, true).applyTo(mirror);
+        assertEquals(off, mirror);
+        mirror = new HashMap<>(tiered);
         CopiedSettings.of(new SourceTopics.Settings(off, off.keySet()), false, true)
-                .applyTo(copy);
-        assertEquals(tiered, copy);
+                .applyTo(mirror);
+        assertEquals(tiered, mirror);
     }
 
     @Test
@@ -152,10 +154,10 @@ final class LinkPoliciesTest {
                         .unset());
     }
 
-    private static Copy copy(boolean isOpen) {
+    private static MirrorTopic copy(boolean isOpen) {
         CopyStatus status = new CopyStatus(
                 ID, 0, CopyStatus.State.COPYING, 10, OptionalLong.of(10), isOpen, 0, "", OptionalLong.empty());
-        return new Copy(new CopySet(ID, "t", ID, Optional.of(ID)), 1, List.of(status));
+        return new MirrorTopic(new CopySet(ID, "t", ID, Optional.of(ID)), 1, List.of(status));
     }
 
     private static Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds(UUID topic, long stable, long end) {

@@ -116,7 +116,7 @@ public final class CachedReads implements TieredReads {
     private final DownloadCache cache;
     private final Semaphore mergedInMemory = new Semaphore(2, true);
     private final ChunkWrites writes = new ChunkWrites(WRITES_WITHOUT_COPY);
-    private final ReaderPaces paces = new ReaderPaces(System::nanoTime);
+    private final ReadAhead paces = new ReadAhead(System::nanoTime);
 
     /** Draws its memory from the broker's heap budget. */
     public CachedReads(TierStore store, Problems problems) {
@@ -240,12 +240,11 @@ public final class CachedReads implements TieredReads {
     private List<TieredObject> withBatches(TierLog log, List<TieredObject> objects, long offset, long end) {
         List<TieredObject> next = new ArrayList<>();
         for (TieredObject object : objects) {
-            Optional<List<TieredObject>> listed =
-                    next.size() >= 2 * ReaderPaces.MAX_CHUNKS_AHEAD || object.from() >= end
-                            ? Optional.empty()
-                            : object.isIndex()
-                                    ? cache.ahead(indexOf(log, object)).map(Index::objects)
-                                    : Optional.of(List.of(object));
+            Optional<List<TieredObject>> listed = next.size() >= 2 * ReadAhead.MAX_CHUNKS_AHEAD || object.from() >= end
+                    ? Optional.empty()
+                    : object.isIndex()
+                            ? cache.ahead(indexOf(log, object)).map(Index::objects)
+                            : Optional.of(List.of(object));
             if (listed.isEmpty()) {
                 break;
             }

@@ -140,7 +140,7 @@ final class Sweep {
         if (isStoreHeld) {
             return found.isRecovered();
         }
-        if (found.isRecovered() && !new Marks(store, stored.log()).isHeld()) {
+        if (found.isRecovered() && !new OperatorMarkers(store, stored.log()).isHeld()) {
             store.mark(stored.log(), StoredLog.HELD); // retention may remove the signs of the recovery
         }
         if (hasMoreBelowLogStart(found)) {

@@ -23,7 +23,7 @@ public final class UnlistedSearch {
     private final TopicLog partition;
     private final TierLog log;
 
-    private final Marks marks;
+    private final OperatorMarkers marks;
 
     private final Set<Long> toAgree = new HashSet<>();
     private boolean isRecovered;
@@ -39,7 +39,7 @@ public final class UnlistedSearch {
         this.store = store;
         this.partition = partition;
         this.log = partition.tier().log();
-        this.marks = new Marks(store, log);
+        this.marks = new OperatorMarkers(store, log);
     }
 
     /**

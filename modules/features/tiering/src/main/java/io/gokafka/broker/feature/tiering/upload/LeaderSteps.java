@@ -32,7 +32,7 @@ final class LeaderSteps {
     /** Disk space is freed in steps, so that a long history frees some before all of its objects are verified. */
     private static final int VERIFIED_A_STEP = 16;
 
-    private final UploadParts parts;
+    private final UploadContext parts;
     private final TopicLog partition;
     private final PartitionTier tier;
     private final long term;
@@ -49,7 +49,7 @@ final class LeaderSteps {
     private volatile long dueSince;
     private volatile boolean isUploadDue;
 
-    LeaderSteps(UploadParts parts, TopicLog partition, long term) {
+    LeaderSteps(UploadContext parts, TopicLog partition, long term) {
         this.parts = parts;
         this.partition = partition;
         this.tier = partition.tier();
@@ -69,7 +69,7 @@ final class LeaderSteps {
     }
 
     /** The steps that are due now. Does not block. */
-    List<UploadParts.Step> due() {
+    List<UploadContext.Step> due() {
         TopicConfig config = partition.config();
         TierList list = tier.list();
         boolean uploads = config.tiering().uploads() && !config.cleanup().compacts();
@@ -81,7 +81,7 @@ final class LeaderSteps {
         if (config.tiering().deletesRemote()) {
             return list.isEmpty() ? List.of() : List.of(this::clear);
         }
-        List<UploadParts.Step> steps = new ArrayList<>();
+        List<UploadContext.Step> steps = new ArrayList<>();
         if (uploads && !list.isEmpty() && wantedLocalStart(list) >= Math.max(localStart(list) + 1, firstLocalEnd)) {
             steps.add(this::moveLocalStart);
         }
@@ -119,7 +119,7 @@ final class LeaderSteps {
     }
 
     private void checkTerm() throws InterruptedException {
-        UploadParts.withPermit(parts.smallCalls(), () -> {
+        UploadContext.withPermit(parts.smallCalls(), () -> {
             parts.gate().pass();
             new UnlistedSearch(parts.store(), partition).holdIfTermIsUsed(term);
         });
@@ -155,8 +155,8 @@ final class LeaderSteps {
     }
 
     /** The new object is verified first, because the ones that it replaces may hold the only copy of its records. */
-    private void replace(TierList list, UploadParts.Call<TieredObject> upload) throws InterruptedException {
-        TieredObject replacement = UploadParts.callWithPermit(parts.uploads(), () -> {
+    private void replace(TierList list, UploadContext.Call<TieredObject> upload) throws InterruptedException {
+        TieredObject replacement = UploadContext.callWithPermit(parts.uploads(), () -> {
             parts.gate().pass();
             TieredObject object = upload.run();
             stored.verify(object);
@@ -172,7 +172,7 @@ final class LeaderSteps {
     }
 
     private void upload() throws InterruptedException {
-        Optional<TierChange.Append> change = UploadParts.callWithPermit(parts.uploads(), this::putNextObject);
+        Optional<TierChange.Append> change = UploadContext.callWithPermit(parts.uploads(), this::putNextObject);
         if (change.isPresent()) {
             commit(change.get());
             clock.uploaded(change.get().object().bytes());
@@ -223,7 +223,7 @@ final class LeaderSteps {
         try {
             for (TieredObject object :
                     local.stream().takeWhile(each -> each.end() <= wanted).toList()) {
-                UploadParts.withPermit(parts.uploads(), () -> stored.verifyOrUpload(object, start));
+                UploadContext.withPermit(parts.uploads(), () -> stored.verifyOrUpload(object, start));
                 next = object.end();
             }
         } catch (BadObjectException | ObjectStoreException e) {
@@ -280,7 +280,7 @@ final class LeaderSteps {
         List<TieredObject> objects = IndexPlan.next(list.objects());
         if (!objects.isEmpty()) {
             Upload index = ObjectFormat.index(tier.log(), objects, term, list.changes());
-            UploadParts.withPermit(parts.smallCalls(), () -> putIndex(index));
+            UploadContext.withPermit(parts.smallCalls(), () -> putIndex(index));
             commit(new TierChange.Replace(list.changes(), List.of(index.object())));
         }
     }

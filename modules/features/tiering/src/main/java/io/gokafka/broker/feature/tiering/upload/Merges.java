@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Plans and builds merged objects for one partition's leader. Not thread-safe. */
 final class Merges {
-    private final UploadParts parts;
+    private final UploadContext parts;
     private final TopicLog partition;
 
     /** The start and end offsets of unreadable objects, whose neighbors are merged without them. */
@@ -23,7 +23,7 @@ final class Merges {
     /** An idle partition is not planned again. */
     private long plannedAtChange = -1;
 
-    Merges(UploadParts parts, TopicLog partition) {
+    Merges(UploadContext parts, TopicLog partition) {
         this.parts = parts;
         this.partition = partition;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionObjects {
     private static final System.Logger LOG = System.getLogger(PartitionObjects.class.getName());
 
-    private final UploadParts parts;
+    private final UploadContext parts;
     private final TopicLog partition;
     private final PartitionTier tier;
     private final ObjectRepair repair;
@@ -26,7 +26,7 @@ final class PartitionObjects {
     /** Repairing an index downloads all of its objects, so a failed repair is not retried in this term. */
     private @Nullable TieredObject irreparableIndex;
 
-    PartitionObjects(UploadParts parts, TopicLog partition) {
+    PartitionObjects(UploadContext parts, TopicLog partition) {
         this.parts = parts;
         this.partition = partition;
         this.tier = partition.tier();
@@ -35,7 +35,7 @@ final class PartitionObjects {
 
     /** See {@link ObjectRepair#restoreMerged}. */
     void restoreMerged() throws InterruptedException {
-        UploadParts.withPermit(
+        UploadContext.withPermit(
                 parts.uploads(), () -> repair.restoreMerged(tier.list().objects()));
     }
 
@@ -52,17 +52,17 @@ final class PartitionObjects {
     }
 
     List<TieredObject> objectsOf(TieredObject index) throws InterruptedException {
-        UploadParts.Call<List<TieredObject>> read = () -> parts.store().listed(tier.log(), index);
+        UploadContext.Call<List<TieredObject>> read = () -> parts.store().listed(tier.log(), index);
         try {
-            return UploadParts.callWithPermit(parts.smallCalls(), read);
+            return UploadContext.callWithPermit(parts.smallCalls(), read);
         } catch (BadObjectException lost) {
             parts.gate().pass();
             if (index.equals(irreparableIndex)
-                    || !UploadParts.callWithPermit(parts.uploads(), () -> repair.restoreIndex(index))) {
+                    || !UploadContext.callWithPermit(parts.uploads(), () -> repair.restoreIndex(index))) {
                 irreparableIndex = index;
                 throw lost;
             }
-            return UploadParts.callWithPermit(parts.smallCalls(), read);
+            return UploadContext.callWithPermit(parts.smallCalls(), read);
         }
     }
 

@@ -30,7 +30,7 @@ final class PartitionWork {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
-    private final UploadParts parts;
+    private final UploadContext parts;
     private final TopicLog partition;
     private volatile @Nullable LeaderSteps leader;
     private @Nullable Thread thread;
@@ -39,7 +39,7 @@ final class PartitionWork {
     private Duration pause = Duration.ZERO;
     private Deadline nextTry = Deadline.in(Duration.ZERO);
 
-    PartitionWork(UploadParts parts, TopicLog partition) {
+    PartitionWork(UploadContext parts, TopicLog partition) {
         this.parts = parts;
         this.partition = partition;
     }
@@ -64,7 +64,7 @@ final class PartitionWork {
         if ((thread != null && thread.isAlive()) || !nextTry.passed()) {
             return;
         }
-        List<UploadParts.Step> steps = due();
+        List<UploadContext.Step> steps = due();
         if (steps.isEmpty()) {
             succeeded();
         } else {
@@ -72,12 +72,12 @@ final class PartitionWork {
         }
     }
 
-    private List<UploadParts.Step> due() {
+    private List<UploadContext.Step> due() {
         ReplicaAccess replica = partition.replica();
-        List<UploadParts.Step> steps = new ArrayList<>();
+        List<UploadContext.Step> steps = new ArrayList<>();
         TierList list = partition.tier().list();
         if (replica.takesPart() && list.localStart() > Math.max(freedBelow, list.start())) {
-            steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::free));
+            steps.add(() -> UploadContext.withPermit(parts.smallCalls(), this::free));
         }
         long term = replica.role().term();
         LeaderSteps known = leader;
@@ -112,11 +112,11 @@ final class PartitionWork {
         }
     }
 
-    private void run(List<UploadParts.Step> first) {
+    private void run(List<UploadContext.Step> first) {
         try {
-            for (List<UploadParts.Step> steps = first; !steps.isEmpty(); steps = due()) {
+            for (List<UploadContext.Step> steps = first; !steps.isEmpty(); steps = due()) {
                 int failures = 0;
-                for (UploadParts.Step step : steps) {
+                for (UploadContext.Step step : steps) {
                     failures += attempt(step) ? 0 : 1;
                 }
                 if (failures == steps.size()) {
@@ -141,7 +141,7 @@ final class PartitionWork {
         hasProblem = false;
     }
 
-    private boolean attempt(UploadParts.Step step) throws InterruptedException {
+    private boolean attempt(UploadContext.Step step) throws InterruptedException {
         try {
             step.run();
             return true;

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * <p>Threading: one worker calls {@link #pass}; {@link #lagOf} is thread-safe.
  */
 public final class UploadJob {
-    private final UploadParts parts;
+    private final UploadContext parts;
     private final Map<LogId, PartitionWork> works = new ConcurrentHashMap<>();
 
     /** Creates the job without starting it. */
     public UploadJob(ClusterCaller cluster, TierStore store, Problems problems) {
-        this.parts = UploadParts.of(cluster, store, problems);
+        this.parts = UploadContext.of(cluster, store, problems);
     }
 
     /** The broker's partitions that are tiered or still have objects. */

@@ -70,7 +70,7 @@ final class SweepPartsTest {
     @Test
     void anOperatorsDecisionsNeedNoDeletionAndCoverNoLaterLoss() throws InterruptedException {
         InventedStore store = new InventedStore(1, 0);
-        Marks marks = new Marks(store.tiers, FIRST);
+        OperatorMarkers marks = new OperatorMarkers(store.tiers, FIRST);
         store.tiers.mark(FIRST, StoredLog.HELD);
         assertTrue(marks.isHeld());
         marks.endHold();
