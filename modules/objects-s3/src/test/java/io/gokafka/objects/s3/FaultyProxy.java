@@ -27,7 +27,7 @@ final class FaultyProxy implements AutoCloseable {
         LOSE_ANSWER,
         BUSY,
         FLIP_REQUEST,
-        /** Answers {@code abc}, whatever range was asked for. The server is not asked. */
+        /** Responds with {@code abc} for any range, without contacting the server. */
         WHOLE_ANSWER
     }
 

@@ -67,7 +67,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of whole brokers in this process, in a folder. */
+/** Backups of in-process brokers to a directory. */
 @Tag("ci")
 final class BackupRequestsTest {
     private static final String TOPIC = "orders";

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator can ask of a restore, and what the restore tells. Whole brokers in this process, with stores in folders. */
+/** Restore options and results, with in-process brokers and directory stores. */
 @Tag("ci")
 final class RestoreRequestsTest {
     private static final String TOPIC = "orders";

@@ -367,7 +367,7 @@ final class LinkGroupsTest {
         }
     }
 
-    /** Takes so many different jobs, and accepts some of them. */
+    /** Acquires this many distinct jobs, and accepts some of them. */
     private static Set<Long> work(GokafkaClient client, int jobs, LongPredicate accepts) {
         Set<Long> seen = new HashSet<>();
         try (QueueConsumer worker = client.queueConsumer(QueueConfig.of("mailer", FIRST.topic()))) {

@@ -28,7 +28,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Backups of a cluster that lacks a leader or a tiered object, and interrupted backups. */
+/** Interrupted backups, and backups of a cluster that is missing a leader or a tiered object. */
 @Tag("ci")
 final class PartialBackupsTest extends TieringFixture {
     private BackupStatus attempt(boolean full) {

@@ -39,7 +39,7 @@ final class StoreIdentityTest extends TieringFixture {
         tier(10);
         stopLast();
         move("store/.incoming", "away");
-        Files.createFile(folder.resolve("store/.incoming")); // each write begins in this folder
+        Files.createFile(folder.resolve("store/.incoming")); // each write starts in this directory
 
         start("one").retry(new DeleteTopic(TOPIC));
         awaitAttention("while writes are still failing");
@@ -58,7 +58,7 @@ final class StoreIdentityTest extends TieringFixture {
         String before = stamp();
         WholeBrokers original = start("one");
         Await.until("the original has stamped the store", () -> !stamp().equals(before));
-        copy("one", "drill"); // has the latest stamp, so only the original's answer can show the copy
+        copy("one", "drill"); // has the latest stamp, so only the original's response can reveal the copy
         WholeBrokers drill = start("drill");
         drill.retry(new DeleteTopic(TOPIC));
         awaitAttention(SHARED);
@@ -67,7 +67,7 @@ final class StoreIdentityTest extends TieringFixture {
         stopLast();
         assertEquals(1, objects().size());
 
-        tier(10); // goes on without an operator
+        tier(10); // continues without an operator
         assertReads(TOPIC, 0, 20);
         assertTrue(original.page("/metrics").contains("gokafka_store_held 1"));
         assertTrue(original.ask(new ResumeTierDeletion()).isStoreResumed());
@@ -245,7 +245,7 @@ final class StoreIdentityTest extends TieringFixture {
         Files.move(folder.resolve(from), folder.resolve(to));
     }
 
-    /** Copies one moment of a folder, as a disk's snapshot does. A running broker may write meanwhile. */
+    /** Copies a directory like a disk snapshot. A running broker may write in the meantime. */
     private void copy(String from, String to) throws IOException {
         Path source = folder.resolve(from);
         Path copy = Await.value("no file changes during a copy", () -> {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole brokers in this process with a tiered topic, and a folder as the store. A record's value is its offset, and its timestamp is ten times that. */
+/** In-process brokers with a tiered topic and a directory store. A record's value is its offset, and its timestamp is ten times that. */
 abstract class TieringFixture {
     static final String TOPIC = "events";
     static final Duration TIMEOUT = Duration.ofSeconds(20);

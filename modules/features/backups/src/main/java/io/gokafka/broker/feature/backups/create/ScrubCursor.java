@@ -100,7 +100,7 @@ final class ScrubCursor {
                 return false;
             }
             long from = offset;
-            offset = entry.end(); // an object that the store refuses to return must not hold up the others
+            offset = entry.end(); // an object that the store rejects must not hold up the others
             Optional<List<LogObject>> below = entry.isList() ? archive.findEntries(entry) : Optional.empty();
             if (below.isPresent()) {
                 offset = from;

@@ -21,7 +21,7 @@ public record Claims(ObjectStore store) {
     private static final String MANIFESTS = "points/";
     private static final String BROKERS = "brokers/";
     private static final Pattern FINDABLE =
-            Pattern.compile("(probes/|" + BROKERS + "|" + MANIFESTS + ")[\\w-]{1,64}|" + CLUSTER);
+            Pattern.compile("(" + BROKERS + "|" + MANIFESTS + ")[\\w-]{1,64}|" + CLUSTER);
     private static final int MAX_BYTES = 1024;
 
     /** Rereading tells corruption in transit from corruption in the store. */

@@ -95,7 +95,7 @@ final class LogCodec {
     }
 
     /** The same in all formats. */
-    static void writeOwn(ByteWriter out, LogObject object) {
+    private static void writeOwn(ByteWriter out, LogObject object) {
         out.number(object.from())
                 .number(object.end() - object.from())
                 .number(object.term())

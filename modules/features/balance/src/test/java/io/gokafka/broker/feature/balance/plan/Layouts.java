@@ -36,7 +36,7 @@ final class Layouts {
         return Arrays.stream(numbers).mapToObj(Layouts::id).toList();
     }
 
-    /** Brokers that are up, in so many racks by turns; 0 for no racks. */
+    /** Live brokers, assigned round-robin to this many racks; 0 for no racks. */
     static List<Broker> brokers(int count, int racks) {
         return brokers(
                 count,

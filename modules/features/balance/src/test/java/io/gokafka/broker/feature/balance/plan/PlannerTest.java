@@ -265,7 +265,7 @@ final class PlannerTest {
                 .toList();
     }
 
-    /** Brokers with disks of one size, and with so many gigabytes used. */
+    /** Brokers with equally sized disks, and this many gigabytes used. */
     private static List<Broker> disks(long size, long... used) {
         return brokers(
                 used.length,

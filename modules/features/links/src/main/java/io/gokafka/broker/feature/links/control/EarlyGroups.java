@@ -126,7 +126,7 @@ final class EarlyGroups implements SourcePositions.Check {
         }
     }
 
-    /** Lists first, because a source without any group has no coordinator that could answer. */
+    /** Lists first, because a source without any groups has no coordinator that could respond. */
     private static Set<TopicPartition> positions(SourceGroups groups, Key key) {
         List<String> ids = List.of(key.group());
         if ((key.isQueue() ? groups.shareGroups() : groups.list())

@@ -26,7 +26,7 @@ final class MirrorPlannerTest {
     private static final Rules COMPACTED = new Rules(OptionalLong.of(HOUR), 0);
     private static final Rules DELETED = new Rules(OptionalLong.empty(), 0);
 
-    /** A copy that has the offsets below 10, of epoch 1, and was complete at time 0. */
+    /** A mirror that has the offsets below 10, from epoch 1, and was complete at time 0. */
     private static MirrorPlanner planner(CopyNote.Stage stage, boolean hasOpenTransaction) {
         CopyHistory history = new CopyHistory(new CopyNote(stage, 1, 0, false), 1, true, 0, Optional.empty(), false);
         return new MirrorPlanner(new MirrorPlanner.Log(Optional.of(history), 0, 10, hasOpenTransaction), 0);
