@@ -11,15 +11,11 @@ import java.util.UUID;
  * @param topicId the topic's ID
  * @param partition the partition's number
  * @param from an offset between the recorded start (inclusive) and end (exclusive) of the tiered records
- * @param keepsIndexes whether to list an index instead of its objects
+ * @param keepsIndexes must be true, or a broker of the previous release lists an index's objects instead of the index
  */
 @Internal
 public record ListTieredObjects(UUID attempt, UUID topicId, int partition, long from, boolean keepsIndexes)
         implements Request<ListTieredObjects.Result> {
-    /** Asks only for objects with batches. */
-    public ListTieredObjects(UUID attempt, UUID topicId, int partition, long from) {
-        this(attempt, topicId, partition, from, false);
-    }
 
     @Override
     public Destination.ChosenBroker destination() {

@@ -4,7 +4,6 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TieredObject;
-import io.gokafka.broker.partition.read.TierReader;
 import io.gokafka.broker.partition.replica.LeadershipProof;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.state.StateTracker;
@@ -50,7 +49,6 @@ public final class LogPin implements AutoCloseable {
     private final Compaction compaction;
     private final LogPins pins;
     private final CommittedBatches batches;
-    private final TierReader tierReader;
     private final int topicMaxBatchBytes;
     private final long term;
     private final CompactionMark markAtPin;
@@ -63,15 +61,8 @@ public final class LogPin implements AutoCloseable {
     private volatile @Nullable Noted noted;
     private volatile TierList tierAtNote = TierList.NONE;
 
-    LogPin(
-            Replica replica,
-            StateTracker tracker,
-            Compaction compaction,
-            LogPins pins,
-            TierReader tierReader,
-            int topicMaxBatchBytes) {
+    LogPin(Replica replica, StateTracker tracker, Compaction compaction, LogPins pins, int topicMaxBatchBytes) {
         this.batches = new CommittedBatches(replica);
-        this.tierReader = tierReader;
         this.topicMaxBatchBytes = topicMaxBatchBytes;
         this.replica = replica;
         this.tracker = tracker;
@@ -175,18 +166,13 @@ public final class LogPin implements AutoCloseable {
         return Math.max(batches.sizeAt(from), topicMaxBatchBytes);
     }
 
-    /** The next objects that were in tiered storage at the noted time, starting with the one that contains {@code from}. Blocks. */
-    public List<TieredObject> tiered(long from, boolean keepsIndexes) {
+    /** The next objects and indexes that were in tiered storage at the noted time, starting with the one that contains {@code from}. */
+    public List<TieredObject> tiered(long from) {
         List<TieredObject> objects = tierAtNote.from(from);
         if (objects.isEmpty()) {
             throw lost("offset " + from + " is not tiered");
         }
-        if (keepsIndexes) {
-            return objects.subList(0, Math.min(objects.size(), LISTED_AT_ONCE));
-        }
-        return objects.getFirst().isIndex()
-                ? TierList.from(tierReader.listed(objects.getFirst()), from)
-                : objects.stream().takeWhile(object -> !object.isIndex()).toList();
+        return objects.subList(0, Math.min(objects.size(), LISTED_AT_ONCE));
     }
 
     private RequestException lost(String why) {

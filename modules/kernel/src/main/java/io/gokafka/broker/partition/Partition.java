@@ -180,13 +180,8 @@ public final class Partition implements HostedPartition, TopicLog {
 
     @Override
     public LogPin pin() {
-        LogPin pin = new LogPin(
-                replica,
-                tracker,
-                compaction,
-                pins,
-                reader.tier(),
-                Math.min(config.maxBatchBytes(), CopiedBatch.MAX_BYTES));
+        LogPin pin =
+                new LogPin(replica, tracker, compaction, pins, Math.min(config.maxBatchBytes(), CopiedBatch.MAX_BYTES));
         pins.add(pin);
         return pin;
     }

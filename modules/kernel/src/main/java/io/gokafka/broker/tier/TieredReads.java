@@ -38,11 +38,6 @@ public interface TieredReads {
         }
 
         @Override
-        public Optional<List<TieredObject>> listed(TierLog log, TieredObject index, Runnable wake) {
-            throw missing();
-        }
-
-        @Override
         public void readAhead(TierLog log, List<TieredObject> objects, Chunk finished, long end) {}
 
         private RequestException missing() {
@@ -107,9 +102,6 @@ public interface TieredReads {
      * The first offset at or after {@code offset} whose chunk has a record at or after the timestamp, or the object's end if there is none.
      */
     OptionalLong firstAtTime(TierLog log, TieredObject object, long offset, long timestamp, Runnable wake);
-
-    /** The objects that an index refers to. */
-    Optional<List<TieredObject>> listed(TierLog log, TieredObject index, Runnable wake);
 
     /**
      * Starts prefetching the chunks after a finished one, at the reader's pace and up to offset {@code end}. {@code objects} contain those

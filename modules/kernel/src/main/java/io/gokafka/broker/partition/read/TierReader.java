@@ -159,11 +159,6 @@ public final class TierReader {
                 .findAny());
     }
 
-    /** The objects listed in an index object. Blocks like {@link #await}. */
-    public List<TieredObject> listed(TieredObject index) {
-        return await(() -> reads.listed(log(), index, wake));
-    }
-
     /** The listed object that contains an offset, which must be below the local start offset. */
     TieredObject objectAt(long offset) {
         List<TieredObject> objects = view.tier().from(offset);

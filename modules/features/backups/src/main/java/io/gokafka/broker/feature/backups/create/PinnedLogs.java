@@ -219,7 +219,7 @@ public final class PinnedLogs {
     public ListTieredObjects.Result tiered(ListTieredObjects request) {
         return new ListTieredObjects.Result(
                 pinOf(attempt(request.attempt()), new PartitionKey(request.topicId(), request.partition()))
-                        .tiered(request.from(), request.keepsIndexes()));
+                        .tiered(request.from()));
     }
 
     private Attempt attempt(UUID id) {

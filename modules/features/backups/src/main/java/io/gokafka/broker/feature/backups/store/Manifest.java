@@ -71,15 +71,6 @@ public record Manifest(
         /** A log without records. */
         public static final Log EMPTY = new Log(0, 0, List.of(), List.of());
 
-        /** Splits data objects into tiered and own entries. */
-        public Log(long start, long end, List<LogObject> objects) {
-            this(
-                    start,
-                    end,
-                    objects.stream().filter(each -> each.tiered().isPresent()).toList(),
-                    objects.stream().filter(each -> each.tiered().isEmpty()).toList());
-        }
-
         /** All entries, in offset order. An entry may overlap the previous one. Use {@link ObjectTree} to expand lists. */
         public List<LogObject> objects() {
             return Stream.concat(tiered.stream(), own.stream()).toList();

@@ -34,8 +34,8 @@ final class RestorePlanTest {
                 .toList();
         Map<String, String> configs = new HashMap<>(local);
         configs.putAll(Map.of("retention.ms", "-1", "segment.bytes", Long.toString(SEGMENT_BYTES)));
-        Manifest.Topic topic =
-                new Manifest.Topic("events", partition.topic(), 3, configs, List.of(new Manifest.Log(0, 10, objects)));
+        Manifest.Topic topic = new Manifest.Topic(
+                "events", partition.topic(), 3, configs, List.of(new Manifest.Log(0, 10, objects, List.of())));
         return RestorePlan.diskBytes(topic, configs, NOW);
     }
 

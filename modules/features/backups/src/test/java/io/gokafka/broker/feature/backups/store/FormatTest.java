@@ -28,7 +28,7 @@ final class FormatTest {
                     LOG.topic(),
                     3,
                     Map.of("retention.ms", "-1"),
-                    List.of(new Manifest.Log(4, 9, List.of(OBJECT))))),
+                    List.of(new Manifest.Log(4, 9, List.of(), List.of(OBJECT))))),
             Map.of("min.insync.replicas", "2"),
             Map.of("deleted", List.of()),
             Map.of("offsets", Map.of()));

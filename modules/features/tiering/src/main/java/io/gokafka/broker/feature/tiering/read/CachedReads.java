@@ -188,8 +188,7 @@ public final class CachedReads implements TieredReads {
                 .orElse(offset);
     }
 
-    @Override
-    public Optional<List<TieredObject>> listed(TierLog log, TieredObject index, Runnable wake) {
+    private Optional<List<TieredObject>> listed(TierLog log, TieredObject index, Runnable wake) {
         return value(indexOf(log, index), wake).map(Index::objects);
     }
 
