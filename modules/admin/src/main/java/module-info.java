@@ -9,7 +9,6 @@ module io.gokafka.admin {
     exports io.gokafka.broker.admin to
             io.gokafka.cli,
             io.gokafka.feature.management;
-    exports io.gokafka.broker.search to
-            io.gokafka.cli,
-            io.gokafka.feature.management;
+    // Not qualified, because the console serializes these types to JSON by reflection.
+    exports io.gokafka.broker.search;
 }
