@@ -2,9 +2,9 @@
  * Contract tests for plugin authors: a plugin passes by subclassing one contract with one factory method.
  *
  * <ul>
- *   <li>{@code io.gokafka.tck.storage}: the contracts of a storage, those for crashes among them, and a storage in memory;
- *   <li>{@code io.gokafka.tck.consensus}: the contract of a consensus;
- *   <li>{@code io.gokafka.tck.source}: the contract of a source, and a source in memory;
+ *   <li>{@code io.gokafka.tck.storage}: the storage contracts, including those for crashes, and an in-memory storage;
+ *   <li>{@code io.gokafka.tck.consensus}: the consensus contract;
+ *   <li>{@code io.gokafka.tck.source}: the source contract, and an in-memory source;
  *   <li>{@code io.gokafka.tck.schema}: the contract of a schema format;
  *   <li>{@code io.gokafka.tck.transport}: the contract of a transport that has both ends.
  * </ul>

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Files that an artifact carries as resources, so that the artifact puts no class on the class path. The files are unpacked once for each version,
- * into a cache that all JVMs of a user share.
+ * Files that an artifact carries as resources, so that the artifact puts no class on the class path. The files are unpacked once for each
+ * version, into a cache that all JVMs of a user share.
  *
- * <p>The resource {@code index} has a digest of all files in its first line. Each further line is {@code SIZE MODE PATH}, where the mode {@code x}
- * marks a program. modules/testing/test-broker/pack.sh writes the index.
+ * <p>The first line of the {@code index} resource is a digest of all files. Each further line is {@code SIZE MODE PATH}, where the mode
+ * {@code x} marks a program. modules/testing/test-broker/pack.sh writes the index.
  */
 final class Bundle {
     static final String CACHE_PROPERTY = "gokafka.test.cache";
@@ -63,7 +63,7 @@ final class Bundle {
         }
     }
 
-    /** Returns the folder with the files. Without a usable cache, that is a temporary folder, which is deleted when the JVM ends. */
+    /** Returns the directory with the files. Without a usable cache, this is a temporary directory that is deleted when the JVM exits. */
     Path unpack() {
         String chosen = System.getProperty(CACHE_PROPERTY, "");
         try {
@@ -80,7 +80,7 @@ final class Bundle {
         String caches = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         Path cache = caches.isEmpty() ? Path.of(System.getProperty("user.home", ""), ".cache") : Path.of(caches);
         IOException problem = new IOException("the user has no home directory");
-        if (cache.isAbsolute()) { // a container's user may have the home "?"
+        if (cache.isAbsolute()) { // a container user's home directory may be "?"
             try {
                 return unpackInto(cache.resolve("gokafka-test"));
             } catch (IOException e) {
@@ -90,14 +90,17 @@ final class Bundle {
         System.getLogger(Bundle.class.getName()).log(System.Logger.Level.DEBUG, "No cache available: {0}", problem);
         Path temporary = Files.createTempDirectory("gokafka-test-");
         Path folder = unpackInto(temporary);
-        // Not by a shutdown hook: the test's own hooks may still use a broker, which then loads classes.
+        // Not done in a shutdown hook, because the test's own hooks may still use a broker, which then loads classes.
         try (Stream<Path> files = Files.walk(temporary)) {
             files.forEach(file -> file.toFile().deleteOnExit());
         }
         return folder;
     }
 
-    /** Each file appears whole by a rename, so several JVMs can unpack at the same time, and a missing or cut file is replaced. */
+    /**
+     * Each file is renamed into place when complete, so several JVMs can unpack at the same time, and a missing or truncated file is
+     * replaced.
+     */
     Path unpackInto(Path cache) throws IOException {
         Path folder = cache.toAbsolutePath().resolve(name + "-" + digest);
         boolean isNew = !Files.isDirectory(folder);
@@ -108,7 +111,7 @@ final class Bundle {
                 write(entry, folder);
             }
         }
-        // A cache that a container image has brought may be read-only.
+        // A cache that came with a container image may be read-only.
         if (folder.toFile().setLastModified(System.currentTimeMillis()) && isNew) {
             deleteUnused(cache);
         }
@@ -121,7 +124,7 @@ final class Bundle {
 
     private void write(Entry entry, Path folder) throws IOException {
         Path file = folder.resolve(entry.path());
-        // Not beside the file: a folder of modules must hold nothing else.
+        // Not next to the file, because a module directory must contain nothing else.
         Path part = Files.createTempFile(folder, "part", null);
         try (InputStream bytes = loader.getResourceAsStream(RESOURCES + name + "/" + entry.path())) {
             if (bytes == null || Files.copy(bytes, part, StandardCopyOption.REPLACE_EXISTING) != entry.size()) {

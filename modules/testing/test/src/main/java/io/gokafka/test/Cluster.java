@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brokers that a {@link Host} runs. Turns calls into the host's commands, and the host's errors into exceptions.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class Cluster {
     private final Host host;

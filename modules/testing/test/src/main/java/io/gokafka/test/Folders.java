@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Deletes folders that are not needed any more. */
+/** Deletes directories that are no longer needed. */
 final class Folders {
     private Folders() {}
 
-    /** Follows no link. What cannot be deleted stays, as no test should fail of that. */
+    /** Does not follow links. Whatever cannot be deleted is left, since that should not fail a test. */
     static void delete(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -7,7 +7,8 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * A broker, or a cluster of brokers, for a test. The brokers listen on free ports of 127.0.0.1, and keep their files in a temporary folder.
+ * A broker, or a cluster of brokers, for a test. The brokers listen on free ports of 127.0.0.1 and keep their files in a temporary
+ * directory.
  *
  * <pre>{@code
  * try (GokafkaBroker broker = GokafkaBroker.start();
@@ -20,12 +21,12 @@ import java.util.Properties;
  * brokers' log when a test fails. It closes the brokers of a static field after the field's class, and the brokers of an instance field after
  * the test. Brokers that a base class shares run until the JVM ends.
  *
- * <p><b>Numbers.</b> Brokers are numbered from 1. A broker's number is its node id for Kafka's clients.
+ * <p><b>Numbers.</b> Brokers are numbered from 1. A broker's number is its node ID for Kafka clients.
  *
- * <p><b>Errors.</b> A wrong argument or setting is an {@link IllegalArgumentException}. Any other failure is an {@link IllegalStateException},
- * also a call after {@link #close}. A method waits at most 60 s for each effect, and is not ended by an interrupt.
+ * <p><b>Errors.</b> An invalid argument or setting throws {@link IllegalArgumentException}. Any other failure, including a call after
+ * {@link #close}, throws {@link IllegalStateException}. Methods wait at most 60 s for each effect, and ignore interrupts.
  *
- * <p><b>Threading.</b> Safe for use by several threads. Calls for one cluster take turns; several clusters can run side by side.
+ * <p><b>Threading.</b> Thread-safe. Calls for one cluster run one at a time, and several clusters can run concurrently.
  */
 public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
     private final Plan plan;
@@ -36,13 +37,14 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         this.cluster = Cluster.start(plan);
     }
 
-    /** Starts one broker, and returns when the broker serves requests. */
+    /** Starts one broker, and returns once it is serving requests. */
     public static GokafkaBroker start() {
         return builder().start();
     }
 
     /**
-     * Starts a cluster, and returns when all brokers serve requests. A topic has three replicas, or one on each broker of a smaller cluster.
+     * Starts a cluster, and returns once all brokers are serving requests. Topics get three replicas, or one per broker in a smaller
+     * cluster.
      *
      * @param brokers 1 to 16
      */
@@ -50,17 +52,17 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return builder().brokers(brokers).start();
     }
 
-    /** For brokers with settings or topics of their own. */
+    /** A builder for brokers with custom settings or topics. */
     public static GokafkaBuilder builder() {
         return new GokafkaBuilder();
     }
 
-    /** The {@code bootstrap.servers} of Kafka's clients: all brokers, separated by commas. A restart does not change the addresses. */
+    /** The {@code bootstrap.servers} for Kafka clients, a comma-separated list of all brokers. The addresses survive restarts. */
     public String bootstrapServers() {
         return String.join(",", cluster.kafkaAddresses());
     }
 
-    /** The address of one broker for Kafka's clients, as {@code host:port}. */
+    /** The address of one broker for Kafka clients, as {@code host:port}. */
     public String address(int broker) {
         return cluster.kafkaAddresses().get(checked(broker) - 1);
     }
@@ -72,7 +74,10 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return properties;
     }
 
-    /** As {@link #clientProperties}, with {@code group.id}, and with {@code auto.offset.reset=earliest}: a new group reads from the start. */
+    /**
+     * Like {@link #clientProperties}, plus {@code group.id} and {@code auto.offset.reset=earliest}, so that a new group reads from the
+     * start.
+     */
     public Properties consumerProperties(String group) {
         Properties properties = clientProperties();
         properties.setProperty("group.id", Objects.requireNonNull(group, "group"));
@@ -80,12 +85,12 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return properties;
     }
 
-    /** The addresses for gokafka's own client and commands, separated by commas. A single broker opens that port only for this call. */
+    /** The comma-separated addresses for gokafka's own client and commands. A single broker opens that port only when this is called. */
     public String grpcServers() {
         return String.join(",", cluster.call("grpc"));
     }
 
-    /** The {@code schema.registry.url} of Kafka's serialisers: all brokers, separated by commas. A restart does not change the URLs. */
+    /** The {@code schema.registry.url} for Kafka serializers, a comma-separated list of all brokers. The URLs survive restarts. */
     public String schemaRegistryUrl() {
         return String.join(",", cluster.call("registry"));
     }
@@ -98,17 +103,17 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return URI.create(cluster.consoles().get(checked(broker) - 1));
     }
 
-    /** Creates a topic of 1 or more partitions, and returns when each partition has a leader. It is an error if the topic exists. */
+    /** Creates a topic with 1 or more partitions, and returns once each has a leader. Fails if the topic already exists. */
     public void createTopic(String name, int partitions) {
         createTopic(name, partitions, Map.of());
     }
 
-    /** The same with Kafka's topic settings, such as {@code cleanup.policy}. */
+    /** Creates a topic with Kafka topic settings, such as {@code cleanup.policy}. */
     public void createTopic(String name, int partitions, Map<String, String> configs) {
         cluster.createTopic(new Plan.Topic(name, partitions, configs));
     }
 
-    /** The number of the broker that leads a partition. Waits for an election; fails when most replicas are killed or cut off. */
+    /** The number of the broker that leads a partition. Waits for an election, and fails if a majority of replicas is killed or cut off. */
     public int leader(String topic, int partition) {
         return Integer.parseInt(
                 cluster.call("leader", topic, Integer.toString(partition)).get(0));
@@ -120,7 +125,7 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
     }
 
     /**
-     * Kills the broker that leads a partition. Returns when the partition has a new leader, or at once when too few replicas are left.
+     * Kills the broker that leads a partition. Returns once the partition has a new leader, or immediately if too few replicas are left.
      *
      * @return the number of the killed broker, for {@link #restart}
      */
@@ -130,35 +135,35 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
     }
 
     /**
-     * Breaks all connections of a broker and stops the broker, which hands no leadership over. The broker's files stay whole. Returns when the
-     * other brokers have noticed. Does nothing to a broker that is killed already.
+     * Breaks all of a broker's connections and stops it without handing over leadership, leaving its files intact. Returns once the other
+     * brokers have noticed. Does nothing if the broker was already killed.
      */
     public void kill(int broker) {
         cluster.call("kill", Integer.toString(checked(broker)));
     }
 
     /**
-     * Starts a broker again, with its data and its addresses. A broker that runs is killed first, and a cut of that broker ends. Returns when the
-     * broker serves requests. While most brokers are killed or cut off, no broker can start to serve, and the method does not wait.
+     * Restarts a broker with the same data and addresses, first killing it if it is running and reconnecting it if it is cut off. Returns
+     * once it is serving requests. While a majority of brokers is killed or cut off, none can start serving, so this does not wait.
      */
     public void restart(int broker) {
         cluster.call("restart", Integer.toString(checked(broker)));
     }
 
     /**
-     * Cuts the network between a broker and all other brokers, until {@link #heal}. Clients still reach the broker. Returns when the other
-     * brokers have noticed. Needs a cluster whose brokers connect without TLS.
+     * Cuts the network between a broker and all other brokers, until {@link #heal}. Clients can still reach it. Returns once the other
+     * brokers have noticed. Requires a cluster whose brokers connect without TLS.
      */
     public void cutOff(int broker) {
         cluster.call("cut-off", Integer.toString(checked(broker)));
     }
 
-    /** Ends all cuts, and returns when the brokers see each other again. Killed brokers stay killed. */
+    /** Restores the network, and returns once the brokers can see each other again. Killed brokers stay down. */
     public void heal() {
         cluster.call("heal");
     }
 
-    /** The last million characters of the brokers' log, with a line for each action of the test. Also works after {@link #close}. */
+    /** The last million characters of the brokers' log, with a line for each of the test's actions. Also works after {@link #close}. */
     public String log() {
         return String.join("\n", logEntries());
     }
@@ -178,7 +183,7 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return cluster.log();
     }
 
-    /** Replaces the closed brokers by new and empty ones. */
+    /** Replaces the closed brokers with new, empty ones. */
     void startAnew() {
         cluster = Cluster.start(plan);
     }

@@ -15,7 +15,7 @@ import java.util.Map;
  *         .start();
  * }</pre>
  *
- * <p><b>Threading.</b> For one thread at a time.
+ * <p><b>Threading.</b> Not thread-safe.
  */
 public final class GokafkaBuilder {
     private static final int MAX_BROKERS = 16;
@@ -26,7 +26,7 @@ public final class GokafkaBuilder {
 
     GokafkaBuilder() {}
 
-    /** Sets the number of brokers: 1 to 16, by default 1. */
+    /** Sets the number of brokers, from 1 to 16. The default is 1. */
     public GokafkaBuilder brokers(int count) {
         if (count < 1 || count > MAX_BROKERS) {
             throw new IllegalArgumentException(
@@ -36,34 +36,34 @@ public final class GokafkaBuilder {
         return this;
     }
 
-    /** Sets a key of gokafka's configuration for all brokers. {@link #start} refuses an unknown key and a wrong value. */
+    /** Sets a gokafka setting for all brokers. {@link #start} rejects unknown keys and invalid values. */
     public GokafkaBuilder setting(String key, String value) {
         settings.add(new Plan.Setting(Plan.ALL_BROKERS, key, value));
         return this;
     }
 
-    /** Sets a key for one broker, counted from 1. That overrides the value for all brokers. */
+    /** Sets a setting for one broker, numbered from 1, which overrides the value for all brokers. */
     public GokafkaBuilder setting(int broker, String key, String value) {
         settings.add(new Plan.Setting(Plan.checkNumber(broker, MAX_BROKERS), key, value));
         return this;
     }
 
-    /** Adds a topic of 1 or more partitions, which {@link #start} creates. */
+    /** Adds a topic with 1 or more partitions, which {@link #start} creates. */
     public GokafkaBuilder topic(String name, int partitions) {
         return topic(name, partitions, Map.of());
     }
 
-    /** The same with Kafka's topic settings, such as {@code cleanup.policy}. */
+    /** Adds a topic with Kafka topic settings, such as {@code cleanup.policy}. */
     public GokafkaBuilder topic(String name, int partitions, Map<String, String> configs) {
         topics.add(new Plan.Topic(name, partitions, configs));
         return this;
     }
 
     /**
-     * Starts the brokers, and returns when they serve requests and the topics have leaders. After a failure, nothing is left running.
+     * Starts the brokers, and returns once they are serving requests and the topics have leaders. After a failure, nothing is left running.
      *
-     * @throws IllegalArgumentException when a setting or a topic is wrong
-     * @throws IllegalStateException when the brokers cannot run here; the message says what to do
+     * @throws IllegalArgumentException if a setting or a topic is invalid
+     * @throws IllegalStateException if the brokers cannot run here; the message says what to do
      */
     public GokafkaBroker start() {
         Plan plan = new Plan(brokers, settings, topics);

@@ -7,22 +7,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs brokers, in this JVM or in another. The other end is the class {@code TestHost} of the module {@code io.gokafka.launcher}, which defines the
- * commands. Only strings pass, so no class of a broker meets a class of the test.
+ * Runs brokers, in this JVM or in another. The other end is the class {@code TestHost} of the module {@code io.gokafka.launcher}, which
+ * defines the commands. Only strings are exchanged, so the broker's classes never meet the test's.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 interface Host {
     String MODULE = "io.gokafka.launcher";
     String PACKAGE = MODULE + ".embedded";
 
-    /** Sends a command, and waits for the answer. Throws {@link IllegalStateException} when no answer comes. */
+    /** Sends a command and waits for the response. Throws {@link IllegalStateException} if none arrives. */
     List<String> call(List<String> command);
 
-    /** False when the host has ended, and its brokers with it. */
+    /** False once the host has exited, along with its brokers. */
     boolean isAlive();
 
-    /** An interrupt does not end the wait: brokers that start behind the caller's back would never be closed. */
+    /** Ignores interrupts, because brokers that started without the caller's knowledge would never be closed. */
     static <T> T await(CompletableFuture<T> answer) {
         int minutes = 5;
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
@@ -47,7 +47,7 @@ interface Host {
         }
     }
 
-    /** Starts a daemon thread that takes no class loader and no thread-local value from the test. */
+    /** Starts a daemon thread that inherits neither a class loader nor thread-local values from the test. */
     static Thread startThread(String name, ClassLoader context, Runnable task) {
         Thread thread = new Thread(null, task, name, 0, false);
         thread.setDaemon(true);

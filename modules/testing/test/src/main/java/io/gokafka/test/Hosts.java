@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses where brokers run, and keeps the one host of this JVM. */
+/** Chooses where brokers run, and holds this JVM's single host. */
 final class Hosts {
     /** With {@code true}, brokers run in a child process on any version of Java. */
     private static final String PROCESS_PROPERTY = "gokafka.test.process";
 
-    /** The home of the Java that runs the child process. */
+    /** The home of the Java installation that runs the child process. */
     private static final String JAVA_PROPERTY = "gokafka.test.java";
 
     private static @Nullable Host shared;
 
     private Hosts() {}
 
-    /** Makes the host at the first call, and again after a child process has ended. */
+    /** Creates the host on the first call, and again after a child process has exited. */
     static synchronized Host shared() {
         if (shared == null || !shared.isAlive()) {
             shared = create();
@@ -58,7 +58,7 @@ final class Hosts {
                         .orElse(false));
     }
 
-    /** The image comes first, as its AOT cache halves the start. The image cannot run everywhere: not with musl, for example. */
+    /** Prefers the image, whose AOT cache halves the startup time. It cannot run everywhere, for example with musl. */
     private static Host startProcess(Path broker) {
         List<String> problems = new ArrayList<>();
         String platform = platform(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));

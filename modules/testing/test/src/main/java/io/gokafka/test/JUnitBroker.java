@@ -11,10 +11,10 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A {@link GokafkaBroker} that is an extension of JUnit 5 and 6. This class is loaded only when JUnit is on the class path.
+ * A {@link GokafkaBroker} that is also a JUnit 5 and 6 extension. This class is loaded only when JUnit is on the class path.
  *
- * <p>The first context that uses the brokers closes them, by its store. JUnit closes a store after all callbacks, so other extensions, such as
- * Spring's, close their clients first.
+ * <p>The first context that uses the brokers closes them through its store. JUnit closes a store after all callbacks, so other extensions,
+ * such as Spring's, close their clients first.
  */
 final class JUnitBroker extends GokafkaBroker
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, TestWatcher {
@@ -23,11 +23,11 @@ final class JUnitBroker extends GokafkaBroker
     private enum State {
         UNCLAIMED,
         CLAIMED,
-        /** JUnit may run a class again, with the same static field: to repeat failed tests, for example. */
+        /** JUnit may run a class again with the same static field, for example to repeat failed tests. */
         RELEASED
     }
 
-    /** The class whose static initializer has started the brokers. Other classes only borrow them. */
+    /** The class whose static initializer started the brokers. Other classes only borrow them. */
     private final Optional<String> declaringClass = StackWalker.getInstance()
             .walk(frames -> frames.filter(frame -> frame.getMethodName().equals("<clinit>"))
                     .map(StackWalker.StackFrame::getClassName)
@@ -55,7 +55,7 @@ final class JUnitBroker extends GokafkaBroker
         claim(context, declaringClass.isEmpty());
     }
 
-    /** JUnit makes an instance of the test class, and so starts the brokers of its fields, also for a disabled test. */
+    /** JUnit instantiates the test class, which starts the brokers in its fields, even for a disabled test. */
     @Override
     public synchronized void testDisabled(ExtensionContext context, Optional<String> reason) {
         if (state == State.UNCLAIMED && declaringClass.isEmpty()) {
@@ -110,7 +110,7 @@ final class JUnitBroker extends GokafkaBroker
         }
     }
 
-    @SuppressWarnings("deprecation") // before 5.13, JUnit closes no AutoCloseable of a store
+    @SuppressWarnings("deprecation") // before 5.13, JUnit does not close a store's AutoCloseables
     private final class Claim implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         @Override
         public void close() {

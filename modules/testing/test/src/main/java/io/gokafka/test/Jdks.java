@@ -16,21 +16,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds an installed Java that can run a broker. */
+/** Finds a Java installation that can run a broker. */
 final class Jdks {
     static final int NEEDED = 25;
 
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,4})");
 
-    /** Of Linux's packages, of macOS's installers, and of Homebrew. */
+    /** Used by Linux packages, macOS installers and Homebrew. */
     private static final List<String> SYSTEM_FOLDERS = List.of(
             "usr/lib/jvm", "usr/lib64/jvm", "Library/Java/JavaVirtualMachines", "opt/homebrew/opt", "usr/local/opt");
 
-    /** Of IntelliJ, SDKMAN and Gradle. */
+    /** Used by IntelliJ, SDKMAN and Gradle. */
     private static final List<String> USER_FOLDERS =
             List.of("Library/Java/JavaVirtualMachines", ".jdks", ".sdkman/candidates/java", ".gradle/jdks");
 
-    /** Where an installation has its home: as usual, on macOS, and with Homebrew. */
+    /** The home directory within an installation: the usual layout, that of macOS, and Homebrew's. */
     private static final List<String> HOMES = List.of("", "Contents/Home", "libexec/openjdk.jdk/Contents/Home");
 
     private Jdks() {}
@@ -44,7 +44,7 @@ final class Jdks {
     }
 
     static Optional<Path> find(Map<String, String> variables, Path root, Path user) {
-        // Windows writes "Path" and "ProgramFiles", and ignores the case.
+        // Windows writes "Path" and "ProgramFiles", and ignores case.
         Map<String, String> environment = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         environment.putAll(variables);
         return firstUsable(namedHomes(environment)).or(() -> findIn(parents(environment, root, user)));
@@ -63,7 +63,7 @@ final class Jdks {
         List<Path> parents = new ArrayList<>();
         SYSTEM_FOLDERS.forEach(folder -> parents.add(root.resolve(folder)));
         USER_FOLDERS.forEach(folder -> parents.add(user.resolve(folder)));
-        // Program Files has a folder for each vendor.
+        // Program Files has a directory for each vendor.
         paths(environment, "ProgramFiles").forEach(folder -> parents.addAll(children(folder)));
         // GitHub's tool cache has Java_VENDOR_jdk/VERSION/PROCESSOR.
         paths(environment, "RUNNER_TOOL_CACHE")
@@ -100,7 +100,7 @@ final class Jdks {
         return release(home).lines().noneMatch(line -> line.startsWith("MODULES=") && !line.contains("java.se "));
     }
 
-    /** Returns a home that a user has named in {@code property}, if its Java is new enough. */
+    /** Returns the home that the user named in {@code property}, if its Java version is new enough. */
     static Path check(Path home, String property) {
         int version = version(home);
         if (version < NEEDED) {
@@ -112,7 +112,7 @@ final class Jdks {
         return home;
     }
 
-    /** The major version; 0 when the folder is not the home of a Java. */
+    /** The major version; 0 if the directory is not a Java home. */
     private static int version(Path home) {
         Matcher found = VERSION.matcher(release(home));
         return found.find() ? Integer.parseInt(found.group(1)) : 0;

@@ -20,9 +20,9 @@ final class LayerHost implements Host {
     }
 
     /**
-     * Loads the broker from a folder with {@code boot} and {@code plugins}.
+     * Loads the broker from a directory with {@code boot} and {@code plugins}.
      *
-     * @throws java.lang.module.FindException when this Java lacks a module that the broker needs
+     * @throws java.lang.module.FindException if this Java lacks a module that the broker needs
      */
     @SuppressWarnings("unchecked") // TestHost has this type
     static LayerHost load(Path broker) {
@@ -48,7 +48,10 @@ final class LayerHost implements Host {
         return new LayerHost(loader, (UnaryOperator<List<String>>) host);
     }
 
-    /** Makes {@code --enable-native-access=ALL-UNNAMED} hold for the broker's codecs too. By reflection, as Java 17 lacks the methods. */
+    /**
+     * Makes {@code --enable-native-access=ALL-UNNAMED} apply to the broker's codecs too. Uses reflection, because Java 17 lacks the
+     * methods.
+     */
     private static void passOnNativeAccess(ModuleLayer.Controller controller) {
         try {
             if ((Boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(LayerHost.class.getModule())) {
@@ -72,7 +75,9 @@ final class LayerHost implements Host {
         return true;
     }
 
-    /** The threads of a broker inherit their context class loader from this thread, and libraries find their services by that loader. */
+    /**
+     * The threads of a broker inherit their context class loader from this thread, and libraries find their services through that loader.
+     */
     private static <T> T onOwnThread(ClassLoader loader, Callable<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Host.startThread("gokafka-test-command", loader, () -> {

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs brokers in one child process, which serves this JVM until this JVM ends. The child ends when its standard input ends, so the child also
- * ends when this JVM is killed. The class {@code HostProcess} of the module {@code io.gokafka.launcher} defines the lines on the pipes.
+ * Runs brokers in one child process, which serves this JVM for its lifetime. The child exits when its standard input closes, so it also
+ * exits if this JVM is killed. The class {@code HostProcess} of the module {@code io.gokafka.launcher} defines the lines on the pipes.
  */
 final class ProcessHost implements Host {
     /** These options are meant for the test's JVM: agents, a debugger's port, a garbage collector. */
@@ -45,7 +45,7 @@ final class ProcessHost implements Host {
         return start(image, List.of("-XX:AOTCache=" + image.resolve("lib/gokafka-server.aot")), broker);
     }
 
-    /** Starts the child on an installed Java. */
+    /** Starts the child on a Java installation. */
     static ProcessHost onJdk(Path home, Path broker) {
         return start(
                 home,
@@ -59,7 +59,7 @@ final class ProcessHost implements Host {
     private static ProcessHost start(Path home, List<String> options, Path broker) {
         List<String> command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
         command.addAll(options);
-        // Brokers of tests live shortly, so the optimising compiler would only take cores from the test.
+        // Test brokers are short-lived, so the optimizing compiler would only take cores away from the test.
         command.addAll(List.of(
                 "-Xlog:disable",
                 "-Xmx1g",
@@ -139,7 +139,7 @@ final class ProcessHost implements Host {
         commands.flush();
     }
 
-    /** A line that answers no call comes from the child's JVM itself. */
+    /** A line that is not a response to a call comes from the child's JVM itself. */
     private void answer(String line) {
         String[] words = line.split(" ", -1);
         CompletableFuture<List<String>> call = calls.remove(words[0]);

@@ -1,6 +1,6 @@
 /**
- * Kafka-compatible brokers for tests, without Docker; start at {@link io.gokafka.test.GokafkaBroker}. The library needs Java 17 or newer, and
- * adds no class but its own to the class path.
+ * Kafka-compatible brokers for tests, without Docker; start with {@link io.gokafka.test.GokafkaBroker}. The library needs Java 17 or newer,
+ * and adds only its own classes to the class path.
  */
 @NullMarked
 package io.gokafka.test;

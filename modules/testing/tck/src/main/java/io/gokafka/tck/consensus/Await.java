@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what other threads or processes bring about, and fails when it takes too long. */
+/** Waits for the effects of other threads or processes, and fails on a timeout. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long POLL_NANOS = 2_000_000;
@@ -25,17 +25,16 @@ public final class Await {
     }
 
     /**
-     * Waits until a condition holds that asks another process. Asks at least once, and then every 50 ms. A condition
-     * that throws an exception does not hold yet. An {@link Error} of the condition ends the wait.
+     * Waits for a condition that queries another process, checking it at least once and then every 50 ms. A condition that throws an
+     * exception counts as false, but an {@link Error} ends the wait.
      *
-     * @throws IllegalStateException after the timeout, with the last attempt's exception as its cause; also when the
-     *     thread is interrupted
+     * @throws IllegalStateException after the timeout, with the last attempt's exception as its cause, or if the thread is interrupted
      */
     public static void until(String what, Duration timeout, Callable<Boolean> condition) {
         until(() -> what, timeout, condition);
     }
 
-    /** As {@link #until(String, Duration, Callable)}, with a message that is built only after the timeout. */
+    /** Like {@link #until(String, Duration, Callable)}, with a message that is built only after the timeout. */
     public static void until(Supplier<String> what, Duration timeout, Callable<Boolean> condition) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
@@ -73,7 +72,7 @@ public final class Await {
     }
 
     /**
-     * What came of a future.
+     * The outcome of a future.
      *
      * @param <T> the type of its result
      */
@@ -85,7 +84,7 @@ public final class Await {
         record Failure<T>(Throwable why) implements Outcome<T> {}
     }
 
-    /** What came of a future, be it a failure. */
+    /** Waits for a future's outcome, which may be a failure. */
     public static <T> Outcome<T> outcome(CompletableFuture<T> future) {
         try {
             return new Outcome.Success<>(future.get(LIMIT.toSeconds(), TimeUnit.SECONDS));

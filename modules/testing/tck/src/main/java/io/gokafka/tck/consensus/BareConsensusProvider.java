@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The plugin {@code bare}: another plugin without any optional ability. It has only the methods that each plugin must have. */
+/** The {@code bare} plugin, which wraps another plugin and exposes only the mandatory methods, with no optional abilities. */
 public class BareConsensusProvider implements ConsensusProvider {
     private final ConsensusProvider plugin;
 
-    /** Strips a plugin. */
+    /** Wraps a plugin, hiding its optional abilities. */
     public BareConsensusProvider(ConsensusProvider plugin) {
         this.plugin = plugin;
     }

@@ -28,14 +28,17 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** Each {@link ConsensusAbility} of a whole broker works if the plugin claims it, and else changes nothing. Throttles are in {@link ThrottleRules}. */
+/**
+ * Each broker-level {@link ConsensusAbility} works if the plugin claims it, and otherwise has no effect. Throttles are covered by {@link
+ * ThrottleRules}.
+ */
 public interface BrokerAbilityRules extends HasCluster {
-    /** Settings with which leadership returns to the preferred voter soon. They only shorten a test. */
+    /** Settings that make leadership return to the preferred voter quickly. They only shorten the tests. */
     default Map<String, String> quickRebalance() {
         return Map.of();
     }
 
-    /** Brokers with TLS keep a plain broker out. A plugin without security still replicates when its broker has a certificate. */
+    /** Brokers with TLS keep a plaintext broker out. A plugin without security still replicates when its broker has a certificate. */
     @Test
     default void securedBrokersRefuseAPlainBroker() {
         boolean claims = world().provider().supportsSecurity();
@@ -70,7 +73,7 @@ public interface BrokerAbilityRules extends HasCluster {
         world().awaitReachable(id(1), ids(2));
     }
 
-    /** The other brokers go on without a leader whose directory they have fenced, and take nothing from that leader. */
+    /** The other brokers continue without a leader whose directory they have fenced, and accept nothing from it. */
     @Test
     default void aFencedDirectoryLeavesItsGroups() {
         List<TestReplica> replicas = startInSync();
@@ -104,7 +107,7 @@ public interface BrokerAbilityRules extends HasCluster {
         }
     }
 
-    /** The other brokers learn when the rebuild of an index begins, and when the rebuild ends. */
+    /** The other brokers learn when an index rebuild starts and ends. */
     @Test
     default void aBrokerIsSuspectWhileItRebuildsItsIndex() {
         List<TestReplica> replicas = startInSync();
@@ -150,7 +153,7 @@ public interface BrokerAbilityRules extends HasCluster {
         }
     }
 
-    /** The stopping broker's replicas go on working. A plugin that returns leaderships also obeys {@link ReplicaListener#isFitToLead}. */
+    /** The stopping broker's replicas keep working. A plugin that hands leadership back also obeys {@link ReplicaListener#isFitToLead}. */
     @Test
     default void leadershipDoesNotReturnToAStoppingOrUnfitBroker() {
         world().addSettings(quickRebalance());
@@ -161,7 +164,7 @@ public interface BrokerAbilityRules extends HasCluster {
             return;
         }
         Consensus peer = world().broker(id(2)).consensus();
-        if (peer.rebalanceDelay().isPresent()) { // such a plugin lets the broker share out the leaders
+        if (peer.rebalanceDelay().isPresent()) { // such a plugin lets the broker distribute the leaders
             Await.until("the peers know of the stop", () -> peer.stopping().equals(Set.of(id(1))));
         }
         List<TestReplica> ofUnfit = openPreferringSecond("unfit-0");
@@ -179,7 +182,7 @@ public interface BrokerAbilityRules extends HasCluster {
         assertStillLeads(ofUnfit.getLast(), ofUnfit);
     }
 
-    /** A plugin need not ask {@link ReplicaListener#isReadyToHandBack}. A plugin that asks waits for the answer true, and then hands back. */
+    /** A plugin need not call {@link ReplicaListener#isReadyToHandBack}, but one that does must wait for true before handing back. */
     @Test
     default void leadershipReturnsOnlyWhenItsLeaderIsReady() {
         world().addSettings(quickRebalance());
@@ -205,7 +208,7 @@ public interface BrokerAbilityRules extends HasCluster {
                 .toList();
     }
 
-    /** Leadership may move by itself meanwhile, so a transfer may be refused. */
+    /** Leadership may move on its own in the meantime, so a transfer may be rejected. */
     private static void moveToLast(List<TestReplica> replicas) {
         TestReplica last = replicas.getLast();
         Await.until(last.broker() + " has taken over", () -> {

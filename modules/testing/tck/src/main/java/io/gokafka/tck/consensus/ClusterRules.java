@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Brokers find each other, and only each other. */
 public interface ClusterRules extends HasCluster {
-    /** A broker that is alone is ready at once. */
+    /** A lone broker is ready immediately. */
     @Test
     default void aSingleBrokerIsReadyAtOnce() {
         long start = System.nanoTime();
@@ -39,7 +39,7 @@ public interface ClusterRules extends HasCluster {
         world().awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
     }
 
-    /** Each listener hears of a change. A broker that has stopped is no fault of the cluster's health. */
+    /** Every listener is notified of a change. A broker that has stopped cleanly is not a health problem. */
     @Test
     default void allListenersHearOfABrokerThatStops() {
         world().start(1, 2, 3);
@@ -55,7 +55,7 @@ public interface ClusterRules extends HasCluster {
         Await.until("no fault is known", () -> consensus.health().equals(ClusterHealth.WELL));
     }
 
-    /** Peers may be named after the start. */
+    /** Peers may be added after startup. */
     @Test
     default void peersCanBeAddedLater() {
         BrokerId first = TestCluster.id(1);
@@ -71,7 +71,7 @@ public interface ClusterRules extends HasCluster {
         world().awaitReachable(second, both.keySet());
     }
 
-    /** A broker of another cluster stays out, even where it is named as a peer. */
+    /** A broker from another cluster is kept out, even if it is listed as a peer. */
     @Test
     default void brokersOfAnotherClusterAreRefused() {
         world().start(1, 2);
@@ -86,7 +86,7 @@ public interface ClusterRules extends HasCluster {
                 world().broker(TestCluster.id(3)).consensus().reachable());
     }
 
-    /** An address that is taken is an error that names it. */
+    /** An address in use causes an error that names it. */
     @Test
     default void anAddressInUseIsRefused() {
         world().start(1);
@@ -96,7 +96,7 @@ public interface ClusterRules extends HasCluster {
         assertTrue(String.valueOf(failure.getMessage()).contains(taken.toString()), failure.getMessage());
     }
 
-    /** A group is open once. */
+    /** A group cannot be opened twice. */
     @Test
     default void aGroupIsNotOpenedTwice() {
         world().start(1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All rules of the consensus SPI. A consensus passes by a subclass:
+ * All rules of the consensus SPI. To test a consensus plugin, extend this class:
  *
  * <pre>{@code
  * class MyConsensusTest extends ConsensusContract {
@@ -45,21 +45,21 @@ public abstract class ConsensusContract
     /** The consensus under test. */
     protected abstract ConsensusProvider consensus();
 
-    /** The storage under it, which has passed its own contract; called once for each test. */
+    /** The underlying storage, which must pass its own contract; called once for each test. */
     protected abstract StorageProvider storage();
 
-    /** The settings that the consensus is started with; those of a subclass make rare cases frequent. */
+    /** The consensus plugin's settings. Override this to make rare cases frequent. */
     protected Settings settings() {
         return Settings.defaults();
     }
 
-    /** Prepares the world of a test. */
+    /** Opens the test's fixture. */
     @BeforeEach
     void openWorld() {
         world = new TestCluster(consensus(), storage(), root, settings(), 3);
     }
 
-    /** Stops it. */
+    /** Closes the test's fixture. */
     @AfterEach
     void closeWorld() {
         world.close();

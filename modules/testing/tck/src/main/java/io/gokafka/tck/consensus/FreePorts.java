@@ -9,20 +9,21 @@ import java.util.Random;
 import java.util.SequencedSet;
 
 /**
- * Free ports for what listens later: none that the system gives to an outgoing connection meanwhile, which Linux takes from 32768 on.
- * Safe for use by several threads.
+ * Finds free ports for servers that will listen later. It avoids those that the system may give to outgoing connections in the meantime,
+ * which on Linux start at 32768. Thread-safe.
  */
 public final class FreePorts {
     private static final int FROM = 12_000;
     private static final int TO = 32_000;
     private static final int ATTEMPTS = 1_000;
 
-    private static final Random RANDOM = new Random(); // the test runs of one machine keep out of each other's way
+    private static final Random RANDOM =
+            new Random(); // concurrent test runs on one machine stay out of each other's way
     private static final SequencedSet<Integer> GIVEN = new LinkedHashSet<>();
 
     private FreePorts() {}
 
-    /** A loopback port that nothing listens on now, and that is not among the last 10,000 given ports. */
+    /** A loopback port that nothing listens on now, and that is not among the last 10,000 handed out. */
     public static synchronized int next() {
         if (GIVEN.size() > (TO - FROM) / 2) {
             GIVEN.removeFirst();
@@ -43,7 +44,7 @@ public final class FreePorts {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
         } catch (IOException e) {
-            return false; // that is the answer
+            return false; // the port is in use
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.gokafka.tck.consensus;
 
-/** A set of rules that are shown on a cluster. */
+/** A set of rules that are tested against a cluster. */
 public interface HasCluster {
-    /** The world of the running test: three brokers, none of which is started. */
+    /** The running test's fixture: three brokers, none of them started. */
     TestCluster world();
 }

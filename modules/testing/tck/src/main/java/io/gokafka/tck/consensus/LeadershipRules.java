@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** There is one leader a term, and another one when it is gone. */
+/** Each term has at most one leader, and a failed leader is replaced. */
 public interface LeadershipRules extends HasCluster {
-    /** A plugin may hand over in another way while the leader's disk is slow. Nothing is lost in either way. */
+    /** A plugin may hand over differently while the leader's disk is slow, but nothing is lost either way. */
     @Test
     default void leaderWithASlowDiskHandsOver() {
         world().start(1, 2, 3);
@@ -37,7 +37,7 @@ public interface LeadershipRules extends HasCluster {
         }
     }
 
-    /** Among equals the first voter leads. */
+    /** All else being equal, the first voter leads. */
     @Test
     default void thePreferredReplicaLeads() {
         world().start(1, 2, 3);
@@ -51,7 +51,7 @@ public interface LeadershipRules extends HasCluster {
         assertEquals(second, TestCluster.leader(replicas).broker());
     }
 
-    /** What was acknowledged by a leader that stops is known to its successor. */
+    /** A stopped leader's successor has everything that it acknowledged. */
     @Test
     default void nothingAcknowledgedIsLostWhenTheLeaderStops() {
         List<TestReplica> replicas = world().startThree();
@@ -71,7 +71,7 @@ public interface LeadershipRules extends HasCluster {
         left.forEach(r -> assertEquals(acknowledged, r.committedValues()));
     }
 
-    /** No leader without a majority; its proposals are indeterminate, not failed and not acknowledged. */
+    /** A leader without a majority acknowledges nothing, and its proposals are indeterminate rather than failed. */
     @Test
     default void aLeaderWithoutAMajorityAcknowledgesNothing() {
         List<TestReplica> replicas = world().startThree();
@@ -116,7 +116,7 @@ public interface LeadershipRules extends HasCluster {
         replicas.forEach(r -> assertEquals(List.of("before", "after"), r.committedValues()));
     }
 
-    /** A transfer to someone who cannot lead fails, and the leader goes on. */
+    /** A transfer to a broker that cannot lead fails, and the leader continues. */
     @Test
     default void aTransferToAStrangerIsRefused() {
         List<TestReplica> replicas = world().startThree();
@@ -127,8 +127,8 @@ public interface LeadershipRules extends HasCluster {
     }
 
     /**
-     * While leadership moves around, what is said to be committed is there once and in order, and what is said not to have been taken
-     * is not there. Leadership may move by itself as well, so a transfer may be refused.
+     * While leadership moves around, entries reported as committed appear once and in order, and rejected ones do not appear. Leadership
+     * may also move on its own, so a transfer may be rejected.
      */
     @Test
     default void proposalsDuringTransfersAreNeitherLostNorDoubled() {
@@ -166,13 +166,13 @@ public interface LeadershipRules extends HasCluster {
         }
     }
 
-    /** Terms of one replica only grow, and no two replicas lead the same one. */
+    /** A replica's terms only increase, and no two replicas lead in the same term. */
     @Test
     default void aTermHasOneLeader() {
         List<TestReplica> replicas = world().startThree();
         for (int i = 0; i < 6; i++) {
             TestReplica leader = TestCluster.leader(replicas);
-            var _ = Await.outcome(leader.propose("v" + i).committed()); // leadership may move by itself as well
+            var _ = Await.outcome(leader.propose("v" + i).committed()); // leadership may also move on its own
             moveLeadership(replicas, leader, i);
         }
         TestCluster.leader(replicas);

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Remembers what a replica told, and whether it kept the rules of {@link ReplicaListener} while it did. */
+/** Records a replica's notifications, and whether they followed the rules of {@link ReplicaListener}. */
 public final class RecordingListener implements ReplicaListener {
     private final List<Role> roles = new CopyOnWriteArrayList<>();
     private final List<Snapshot> snapshots = new CopyOnWriteArrayList<>();
@@ -29,7 +29,7 @@ public final class RecordingListener implements ReplicaListener {
     private volatile long commitIndex;
     private volatile long highWatermark;
 
-    /** One that was told nothing yet. */
+    /** Creates an empty listener. */
     public RecordingListener() {}
 
     private void call(Runnable action) {
@@ -76,7 +76,7 @@ public final class RecordingListener implements ReplicaListener {
         return waitsForCommits;
     }
 
-    /** Says whether those who propose wait for commits from now on, as they do at first. */
+    /** Sets whether proposers wait for commits, which they do initially. */
     public void waitForCommits(boolean waits) {
         waitsForCommits = waits;
     }
@@ -94,7 +94,7 @@ public final class RecordingListener implements ReplicaListener {
         return hasRefusedRecords;
     }
 
-    /** From now on the broker has room for records, or has none. */
+    /** Sets whether the broker is out of room for records. */
     public void setFull(boolean now) {
         full = now;
     }
@@ -144,12 +144,12 @@ public final class RecordingListener implements ReplicaListener {
         call(() -> failures.add(fault));
     }
 
-    /** The roles in the order in which they were told. */
+    /** The reported roles, in order. */
     public List<Role> roles() {
         return roles;
     }
 
-    /** The snapshots that the replica was given by a leader. */
+    /** The snapshots that the replica received from a leader. */
     public List<Snapshot> snapshots() {
         return snapshots;
     }
@@ -159,17 +159,17 @@ public final class RecordingListener implements ReplicaListener {
         return failures;
     }
 
-    /** What was told against the rules. */
+    /** The notifications that broke the rules. */
     public List<String> violations() {
         return violations;
     }
 
-    /** The commit index that was told last. */
+    /** The last reported commit index. */
     public long commitIndex() {
         return commitIndex;
     }
 
-    /** The high watermark that was told last. */
+    /** The last reported high watermark. */
     public long highWatermark() {
         return highWatermark;
     }

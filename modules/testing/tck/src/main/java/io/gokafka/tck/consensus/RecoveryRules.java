@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that were away come back to the same state. */
+/** Replicas that were down recover to the same state. */
 public interface RecoveryRules extends HasCluster {
     /** All brokers stop and start again. */
     @Test
@@ -36,7 +36,7 @@ public interface RecoveryRules extends HasCluster {
         again.forEach(r -> assertEquals(values, r.committedValues(), "on " + r.broker()));
     }
 
-    /** Of two voters one is lost: the other leads when an operator tells it to, and has all that was acknowledged. */
+    /** If one of two voters is lost, the other leads when an operator tells it to, and has everything that was acknowledged. */
     @Test
     default void aReplicaThatIsLeftGoesOnAloneWhenItIsToldTo() {
         assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
@@ -63,7 +63,7 @@ public interface RecoveryRules extends HasCluster {
         assertEquals(values, back.committedValues());
     }
 
-    /** One that was taken for lost comes back, and knows of commits that the group went on without: it says so, and can be filled anew. */
+    /** A replica that was presumed lost returns with commits that the group has continued without. It reports this, and can be refilled. */
     @Test
     default void aReplicaThatTheGroupWentOnWithoutFailsAndKeepsItsLog() {
         assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
@@ -98,7 +98,7 @@ public interface RecoveryRules extends HasCluster {
         assertEquals(values, anew.committedValues());
     }
 
-    /** {@code storage recover} begins a far later term in the stores of stopped brokers. One survivor is that term's only voter. */
+    /** {@code storage recover} starts a much later term in the stores of stopped brokers. One survivor is that term's only voter. */
     @Test
     default void aGroupGoesOnAfterTheRecoveryOfItsStores() {
         assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
@@ -127,11 +127,11 @@ public interface RecoveryRules extends HasCluster {
         again.forEach(replica -> assertEquals(values, replica.committedValues()));
     }
 
-    /** A consensus that declares that it cannot lead alone refuses to, and the group goes on when its majority is back. */
+    /** A plugin that declares that it cannot lead alone refuses to, and the group continues once its majority is back. */
     @Test
     default void aConsensusThatCannotLeadAloneRefusesTo() {
         if (world().provider().supportsLeadAlone()) {
-            return; // the rules above hold it to its word
+            return; // the rules above verify that claim
         }
         world().start(1, 2);
         List<TestReplica> replicas = world().openGroup(TestCluster.ids(2), TestCluster.id(1), TestCluster.id(2));
@@ -150,7 +150,7 @@ public interface RecoveryRules extends HasCluster {
         assertEquals(values, TestCluster.leader(List.of(left, back)).committedValues());
     }
 
-    /** A follower that was away for a while gets what it missed. */
+    /** A follower that was down for a while gets what it missed. */
     @Test
     default void aFollowerThatWasAwayCatchesUp() {
         List<TestReplica> replicas = world().startThree();
@@ -172,7 +172,7 @@ public interface RecoveryRules extends HasCluster {
         assertEquals(List.of(), back.listener().snapshots(), "its log overlaps: no snapshot is needed");
     }
 
-    /** Where nobody writes, a follower that was restarted still knows what its readers may see. */
+    /** In an idle group, a restarted follower still knows what its readers may see. */
     @Test
     default void aFollowerThatComesBackToAnIdleGroupKnowsWhatIsCommitted() {
         List<TestReplica> replicas = world().startThree();
@@ -239,7 +239,7 @@ public interface RecoveryRules extends HasCluster {
         all.forEach(r -> assertTrue(r.committedValues().containsAll(acknowledged), "on " + r.broker()));
     }
 
-    /** A log is shortened by its broker only within what is committed and in a snapshot. */
+    /** A broker may drop only entries that are both committed and covered by a snapshot. */
     @Test
     default void theLogIsNotDroppedBeyondSnapshotAndCommit() {
         world().start(1);
@@ -259,7 +259,7 @@ public interface RecoveryRules extends HasCluster {
         again.commit("on");
     }
 
-    /** It refuses for as long as it does not know that it is alone. */
+    /** The replica refuses until it knows that it is alone. */
     private static void letLeadAlone(TestReplica replica) {
         Await.until(
                 "it leads",

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each {@link ConsensusAbility} of a replica works if the plugin claims it, and else changes nothing. {@link ReplicationRules} has
- * {@code proposeAt}, and {@link RecoveryRules} has {@code leadAlone}.
+ * Each {@link ConsensusAbility} of a replica works if the plugin claims it, and otherwise has no effect. {@link ReplicationRules} covers
+ * {@code proposeAt}, and {@link RecoveryRules} covers {@code leadAlone}.
  */
 public interface ReplicaAbilityRules extends HasCluster {
     /** No plugin appends the entry after another replica has led. */
@@ -50,7 +50,7 @@ public interface ReplicaAbilityRules extends HasCluster {
         assertNotAppended(leader(replicas), term);
     }
 
-    /** Each commit of two voters needs both voters, so the survivor has every committed entry. */
+    /** With two voters, every commit needs both, so the survivor has every committed entry. */
     @Test
     default void oneOfTwoVotersLeadsAloneWithoutLoss() {
         TestReplica survivor = survivorOf(2);
@@ -97,7 +97,7 @@ public interface ReplicaAbilityRules extends HasCluster {
         Await.until("the follower has caught up", behind.group()::hasCaughtUp);
     }
 
-    /** A plugin that asks how far tombstones may be gone must stop a follower whose log ends before that. */
+    /** A plugin that checks how far tombstones may have been purged must stop a follower whose log ends before that point. */
     @Test
     default void aFollowerThatMissedPurgedTombstonesDoesNotContinueItsLog() {
         List<TestReplica> replicas = world().startThree();
@@ -152,7 +152,7 @@ public interface ReplicaAbilityRules extends HasCluster {
         assertEquals(end, leader.commit("next").baseOffset());
     }
 
-    /** The leader stops last, so that no election comes between. */
+    /** The leader stops last, so that no election intervenes. */
     private TestReplica survivorOf(int voters) {
         world().start(IntStream.rangeClosed(1, voters).toArray());
         List<TestReplica> replicas = world().openGroup(ids(voters), ids(voters).toArray(BrokerId[]::new));
@@ -169,7 +169,7 @@ public interface ReplicaAbilityRules extends HasCluster {
         return survivor;
     }
 
-    /** A replica refuses for as long as it does not know that it is alone. */
+    /** A replica refuses until it knows that it is alone. */
     private static Await.Outcome<BrokerId> leadAloneWithoutLoss(TestReplica survivor) {
         return Await.value(
                 "an answer that is no refusal",

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is proposed on the leader is the same on all replicas. */
+/** Whatever is proposed on the leader ends up identical on all replicas. */
 public interface ReplicationRules extends HasCluster {
     /** One voter is a majority. */
     @Test
@@ -58,7 +58,9 @@ public interface ReplicationRules extends HasCluster {
         }
     }
 
-    /** A batch gets the offset that it is proposed for, or is not appended. A plugin without that ability says so, and refuses. */
+    /**
+     * A batch gets the offset that it was proposed for, or is not appended. A plugin without that ability says so and rejects the proposal.
+     */
     @Test
     default void aProposalForAnotherOffsetIsRefused() {
         List<TestReplica> replicas = world().startThree();
@@ -98,7 +100,7 @@ public interface ReplicationRules extends HasCluster {
         }
     }
 
-    /** What consumers count is records: the replication's own entries move the index alone. */
+    /** Only records take offsets. Replication's own entries advance only the index. */
     @Test
     default void ownEntriesOfTheReplicationTakeNoOffset() {
         List<TestReplica> replicas = world().startThree();
@@ -121,7 +123,7 @@ public interface ReplicationRules extends HasCluster {
         }
     }
 
-    /** A commit that moves no offset is told of too: a new leader's first entry may be all that there is. */
+    /** A commit that advances no offset is reported too, since a new leader's first entry may be the only one. */
     @Test
     default void commitOfAnEntryWithoutOffsetsIsTold() {
         List<TestReplica> replicas = world().startThree();
@@ -134,7 +136,7 @@ public interface ReplicationRules extends HasCluster {
         }
     }
 
-    /** Entries of several megabytes pass. */
+    /** Entries of several megabytes are replicated. */
     @Test
     default void aLargeEntryIsReplicated() {
         List<TestReplica> replicas = world().startThree();
@@ -146,7 +148,7 @@ public interface ReplicationRules extends HasCluster {
         replicas.forEach(r -> assertEquals(leader.bytes(), r.bytes()));
     }
 
-    /** Many groups of the same brokers do not disturb each other. */
+    /** Many groups on the same brokers do not interfere with each other. */
     @Test
     default void groupsAreIndependent() {
         world().start(1, 2, 3);
@@ -168,7 +170,7 @@ public interface ReplicationRules extends HasCluster {
         }
     }
 
-    /** A replica that does not lead refuses, and says who leads. */
+    /** A follower rejects a proposal, and names the leader. */
     @Test
     default void aFollowerRefusesAndNamesTheLeader() {
         List<TestReplica> replicas = world().startThree();
@@ -191,7 +193,7 @@ public interface ReplicationRules extends HasCluster {
                 Await.failure(follower.group().readBarrier()));
     }
 
-    /** The barrier shows what was committed before. */
+    /** A read barrier covers everything that was committed before it. */
     @Test
     default void aReadBarrierCoversWhatWasCommittedBefore() {
         List<TestReplica> replicas = world().startThree();

@@ -52,7 +52,7 @@ final class SelfSigned {
         }
     }
 
-    /** The JDK has no API that makes a certificate. */
+    /** The JDK has no API for generating a certificate. */
     private static KeyStore.PrivateKeyEntry generate(Path file) throws IOException, GeneralSecurityException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
         command.addAll(List.of("-genkeypair -alias own -keyalg EC -dname CN=broker -ext san=ip:127.0.0.1".split(" ")));

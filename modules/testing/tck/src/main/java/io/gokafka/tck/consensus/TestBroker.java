@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One broker of a {@link TestCluster}: a storage and a consensus, without the rest. */
+/** One broker of a {@link TestCluster}, with only a storage and a consensus plugin. */
 public final class TestBroker implements AutoCloseable {
     private final BrokerId id;
     private final Consensus consensus;
@@ -31,7 +31,7 @@ public final class TestBroker implements AutoCloseable {
         this.logs = logs;
     }
 
-    /** Its id. */
+    /** Its ID. */
     public BrokerId id() {
         return id;
     }

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Brokers on free ports of the loopback interface, with a group that most tests use. For one thread. */
+/** Brokers on free ports of the loopback interface, with a group that most tests use. Not thread-safe. */
 public final class TestCluster implements AutoCloseable {
     /** The group. */
     public static final LogId GROUP = new LogId("events-0");
@@ -62,19 +62,19 @@ public final class TestCluster implements AutoCloseable {
         return consensus;
     }
 
-    /** The ids of the first brokers. */
+    /** The IDs of the first brokers. */
     public static List<BrokerId> ids(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(i -> new BrokerId("node" + i))
                 .toList();
     }
 
-    /** A broker's id. */
+    /** A broker's ID. */
     public static BrokerId id(int number) {
         return new BrokerId("node" + number);
     }
 
-    /** An address of the loopback interface that nobody uses now. */
+    /** A loopback address that is currently unused. */
     public static HostPort freeAddress() {
         return new HostPort("127.0.0.1", FreePorts.next());
     }
@@ -88,7 +88,7 @@ public final class TestCluster implements AutoCloseable {
         return address;
     }
 
-    /** Gives a stopped broker another address; only brokers that are started later know it. */
+    /** Gives a stopped broker a new address, which only brokers started later know. */
     public void move(BrokerId id) {
         addresses.put(id, freeAddress());
     }
@@ -97,14 +97,14 @@ public final class TestCluster implements AutoCloseable {
         return directories.computeIfAbsent(id, _ -> UUID.randomUUID());
     }
 
-    /** For the brokers that are started later. */
+    /** Adds settings for brokers that are started later. */
     void addSettings(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(settings.values());
         all.putAll(more);
         settings = new Settings(all);
     }
 
-    /** For the brokers that are started later. */
+    /** Enables security for brokers that are started later. */
     void secure(Security with) {
         security = with;
     }
@@ -115,7 +115,7 @@ public final class TestCluster implements AutoCloseable {
                 () -> broker(from).consensus().reachable().equals(Set.copyOf(expected)));
     }
 
-    /** Starts brokers; none waits for another. */
+    /** Starts brokers without waiting for each other. */
     public void start(int... numbers) {
         for (int number : numbers) {
             start("cluster", id(number), new HashMap<>(addresses));
@@ -155,7 +155,7 @@ public final class TestCluster implements AutoCloseable {
         return broker;
     }
 
-    /** Stops a broker in an orderly way. */
+    /** Stops a broker cleanly. */
     public void stop(BrokerId id) {
         TestBroker broker = brokers.remove(id);
         if (broker != null) {
@@ -175,9 +175,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until one of the replicas leads, has committed something in its term, and all the others follow it. A leader with
-     * a majority alone may yet lose it to an election that another replica had begun before it heard of the first: that is
-     * allowed, and would surprise a test that goes on with this leader.
+     * Waits until one of the replicas leads, has committed something in its term, and is followed by all the others. With only a majority,
+     * a leader may still lose to an election that another replica started before hearing of it, which is allowed but would surprise a test
+     * that continues with this leader.
      */
     public static TestReplica leader(Collection<TestReplica> among) {
         try {
@@ -203,12 +203,12 @@ public final class TestCluster implements AutoCloseable {
         return role.term() == leader.status().role().term() && role.leader().equals(Optional.of(leader.broker()));
     }
 
-    /** The replicas without one. */
+    /** All of the replicas except one. */
     public static List<TestReplica> others(Collection<TestReplica> replicas, TestReplica without) {
         return replicas.stream().filter(r -> !r.equals(without)).toList();
     }
 
-    /** Waits until all replicas have committed the same. */
+    /** Waits until all replicas have committed the same entries. */
     public static void awaitSame(Collection<TestReplica> replicas) {
         try {
             Await.until("all replicas are committed up to the same index", () -> areSame(replicas));
@@ -229,7 +229,7 @@ public final class TestCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** A broker that is running, if it is. */
+    /** The broker, if it is running. */
     public Optional<TestBroker> running(BrokerId id) {
         return Optional.ofNullable(brokers.get(id));
     }

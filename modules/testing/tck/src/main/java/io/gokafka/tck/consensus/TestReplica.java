@@ -19,11 +19,11 @@ import java.util.List;
  * @param broker the broker
  * @param group the replica
  * @param store its store
- * @param listener what it was told
+ * @param listener its recorded notifications
  */
 public record TestReplica(BrokerId broker, ReplicaGroup group, ReplicaStore store, RecordingListener listener)
         implements AutoCloseable {
-    /** Proposes a batch with one record a value. */
+    /** Proposes a batch with one record per value. */
     public Proposal propose(String... values) {
         return group.propose(RecordBatch.at(Batches.of(0, values)));
     }
@@ -53,7 +53,7 @@ public record TestReplica(BrokerId broker, ReplicaGroup group, ReplicaStore stor
         return store.log().bounds();
     }
 
-    /** The values of the committed records that it has, without those of control batches. */
+    /** The values of its committed records, excluding control batches. */
     public List<String> committedValues() {
         return committedBatches().stream()
                 .filter(batch -> !batch.isControl())
@@ -62,7 +62,7 @@ public record TestReplica(BrokerId broker, ReplicaGroup group, ReplicaStore stor
                 .toList();
     }
 
-    /** The committed entries that it has, control batches too. */
+    /** Its committed entries, including control batches. */
     public List<RecordBatch> committedBatches() {
         return Batches.in(store.log().readEntries(bounds().firstIndex(), status().commitIndex(), Integer.MAX_VALUE));
     }

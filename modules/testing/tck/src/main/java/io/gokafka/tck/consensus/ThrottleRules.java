@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Copies to new replicas obey the limits, if the consensus says so. Other replication has no limit. */
+/** Copying to new replicas obeys the throttles, if the plugin claims that ability. Other replication is not throttled. */
 public interface ThrottleRules extends HasCluster {
-    /** A consensus that declares no limits has to copy without one. */
+    /** A plugin that does not support throttles must copy without a limit. */
     @Test
     default void aNewReplicaIsFilledNoFasterThanItsBrokerMayReceive() {
         List<BrokerId> voters = TestCluster.ids(1);
@@ -37,7 +37,7 @@ public interface ThrottleRules extends HasCluster {
         assertEquals(leader.committedValues(), learner.committedValues());
     }
 
-    /** As after a restart of its broker. */
+    /** For example, after its broker restarts. */
     @Test
     default void aVoterCatchesUpWithoutALimit() {
         List<TestReplica> replicas = world().startThree();
@@ -80,7 +80,7 @@ public interface ThrottleRules extends HasCluster {
         leader.commit(value);
     }
 
-    /** Gives all running brokers the limit; returns whether they obey it. */
+    /** Sets the limit on all running brokers, and returns whether they obey it. */
     private boolean limitReceiving(long rate) {
         Throttles throttles = new Throttles(new Throttles.Rates(Throttles.UNLIMITED, rate), Map.of());
         boolean obey = true;

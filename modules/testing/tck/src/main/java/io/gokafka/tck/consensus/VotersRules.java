@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Voters are added and removed without losing anything. */
 public interface VotersRules extends HasCluster {
-    /** As when brokers join: the group begins on one, and ends on three. */
+    /** As when brokers join, the group starts on one broker and ends on three. */
     @Test
     default void aGroupGrowsFromOneVoterToThree() {
         BrokerId first = TestCluster.id(1);
@@ -33,7 +33,7 @@ public interface VotersRules extends HasCluster {
         TestCluster.leader(joined).commit("without the first");
     }
 
-    /** A replica that is no voter gets the log, and is told that it is a learner. */
+    /** A replica that is not a voter gets the log, and is told that it is a learner. */
     @Test
     default void aLearnerReceivesTheLog() {
         world().start(1, 2, 3);
@@ -47,7 +47,7 @@ public interface VotersRules extends HasCluster {
         assertEquals(List.of("x"), learner.committedValues());
     }
 
-    /** A removed voter becomes a learner, and the rest goes on without it. */
+    /** A removed voter becomes a learner, and the rest continue without it. */
     @Test
     default void aRemovedVoterBecomesALearner() {
         List<TestReplica> replicas = world().startThree();
@@ -66,7 +66,7 @@ public interface VotersRules extends HasCluster {
         leader.commit("b");
     }
 
-    /** The leader removes itself: another leads then. */
+    /** A leader that removes itself is replaced. */
     @Test
     default void aLeaderCanBeRemoved() {
         List<TestReplica> replicas = world().startThree();
@@ -83,7 +83,7 @@ public interface VotersRules extends HasCluster {
         Await.until("the former leader is a learner", () -> leader.status().role() instanceof Role.Learner);
     }
 
-    /** A broker that shall be added never comes: another one takes its place. */
+    /** If a broker that is being added never appears, another can take its place. */
     @Test
     default void otherVotersThanThoseThatAreWaitedForCanBeWanted() {
         BrokerId first = TestCluster.id(1);
@@ -96,7 +96,7 @@ public interface VotersRules extends HasCluster {
         assertEquals(TestCluster.ids(2), leader.status().voters());
     }
 
-    /** Voters are remembered over a restart. */
+    /** Voters survive a restart. */
     @Test
     default void votersSurviveARestart() {
         List<TestReplica> replicas = world().startThree();

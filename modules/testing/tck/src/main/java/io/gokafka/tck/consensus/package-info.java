@@ -1,4 +1,4 @@
-/** The contract of a consensus, shown on three brokers of one process. */
+/** The contract of a consensus plugin, tested on three brokers in one process. */
 @NullMarked
 package io.gokafka.tck.consensus;
 

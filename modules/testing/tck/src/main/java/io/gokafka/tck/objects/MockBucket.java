@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The objects of {@link S3Mock}. Safe for use by several threads. */
+/** The objects of {@link S3Mock}. Thread-safe. */
 final class MockBucket {
     static final String KMS_KEY = "alias/backups";
 

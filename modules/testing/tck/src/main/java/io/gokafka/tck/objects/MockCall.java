@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A request to {@link S3Mock}. */
 record MockCall(HttpExchange exchange, byte[] body) {
-    /** An error answer. */
+    /** An error response. */
     static final class Refusal extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -46,7 +46,7 @@ record MockCall(HttpExchange exchange, byte[] body) {
         return Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(name), "");
     }
 
-    /** A value of the form or of the query; empty for a missing value. */
+    /** A form or query parameter; empty if it is missing. */
     String parameter(String name) {
         String all = isForSts()
                 ? new String(body, StandardCharsets.UTF_8)

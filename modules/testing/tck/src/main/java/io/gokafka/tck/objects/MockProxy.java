@@ -47,8 +47,8 @@ final class MockProxy implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            // The client sends nothing after the head until it has the answer, so the buffer takes no byte of the
-            // tunnel.
+            // The client sends nothing after the head until it has the response, so the buffer consumes none of the
+            // tunnel's bytes.
             List<String> head = new BufferedReader(
                             new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
                     .lines()

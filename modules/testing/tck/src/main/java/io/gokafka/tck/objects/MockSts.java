@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Set;
 
-/** Gives the sessions of roles, and decides who may use the bucket. Compares the names of keys, and verifies no signature. */
+/** Issues role sessions, and decides who may use the bucket. It compares key names, and does not verify signatures. */
 record MockSts(Set<S3Mode> modes) {
     static final String KEY = "permanent";
     static final String TOKEN = "token-of-the-pod";

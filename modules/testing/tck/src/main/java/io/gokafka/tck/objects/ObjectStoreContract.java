@@ -34,10 +34,10 @@ public abstract class ObjectStoreContract {
     /** For subclasses. */
     protected ObjectStoreContract() {}
 
-    /** Opens a store. The same name is the same store, and a new name is an empty store. */
+    /** Opens a store. The same name must give the same store, and a new name an empty one. */
     protected abstract ObjectStore open(String name) throws IOException;
 
-    /** Opens a store whose bucket or folder does not exist. */
+    /** Opens a store whose bucket or directory does not exist. */
     protected abstract ObjectStore openMissing() throws IOException;
 
     private ObjectStore store(String name) throws IOException {
@@ -61,7 +61,7 @@ public abstract class ObjectStoreContract {
         return sizes;
     }
 
-    /** Also for a buffer that is a part of an array. */
+    /** Also works for a buffer that is a slice of an array. */
     @Test
     public void anotherClientReadsWhatWasPut() throws Exception {
         byte[] bytes = new byte[9 << 20];
@@ -102,7 +102,7 @@ public abstract class ObjectStoreContract {
         assertEquals(Map.of(), list(store, "a/"));
     }
 
-    /** A repetition with the same bytes succeeds. */
+    /** Repeating it with the same bytes succeeds. */
     @Test
     public void aConditionalPutKeepsTheFirstObject() throws Exception {
         assertTrue(store(place).putIfAbsent("claim", text("one")));
@@ -137,7 +137,7 @@ public abstract class ObjectStoreContract {
         assertEquals(Map.of(), list(store, "points/"));
     }
 
-    /** Else a backup would take a missing mount for a store without backups. */
+    /** Otherwise a backup would mistake a missing mount for a store without backups. */
     @Test
     public void aMissingStoreIsNoEmptyStore() throws Exception {
         try (ObjectStore store = openMissing()) {

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** S3 and STS in memory and on loopback, with {@linkplain S3Mode modes} that {@link SeaweedFs} lacks. Safe for use by several threads. */
+/** S3 and STS in memory and on loopback, with {@linkplain S3Mode modes} that {@link SeaweedFs} lacks. Thread-safe. */
 public final class S3Mock implements AutoCloseable {
     /** The bucket that exists. */
     public static final String BUCKET = "bucket";
@@ -39,7 +39,7 @@ public final class S3Mock implements AutoCloseable {
     private final HttpServer server;
     private final MockProxy proxy;
 
-    /** Starts the server. The folder gets the files that {@link #settings} names. */
+    /** Starts the server. The files that {@link #settings} names are written to the directory. */
     public S3Mock(Path folder, S3Mode... initial) throws IOException {
         this.folder = Files.createTempDirectory(folder, "s3-mock").toAbsolutePath();
         modes.addAll(List.of(initial));
@@ -74,7 +74,7 @@ public final class S3Mock implements AutoCloseable {
         return bucket.keys();
     }
 
-    /** How often a client has asked for a session. */
+    /** The number of session requests so far. */
     public int stsRequests() {
         return stsRequests.get();
     }

@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** An S3 server on loopback, with one bucket. The program {@code weed} is in the folder that the system property {@value #PROGRAMS} names, or in {@code target/object-stores/bin}. */
+/**
+ * An S3 server on loopback, with one bucket. The program {@code weed} is in the directory that the system property {@value #PROGRAMS}
+ * names, or in {@code target/object-stores/bin}.
+ */
 public final class SeaweedFs implements AutoCloseable {
-    /** Names the folder of the program. */
+    /** The system property that names the program's directory. */
     public static final String PROGRAMS = "gokafka.it.object-stores";
 
     /** The bucket that exists. */
@@ -29,7 +32,7 @@ public final class SeaweedFs implements AutoCloseable {
     private final Path credentials;
     private final int port = FreePorts.next();
 
-    /** Starts the server in an empty folder. Skips the test when the program is missing, except in CI. */
+    /** Starts the server in an empty directory. Skips the test when the program is missing, except in CI. */
     public SeaweedFs(Path folder) throws IOException {
         Path weed = Path.of(System.getProperty(PROGRAMS, "target/object-stores/bin"), "weed")
                 .toAbsolutePath();
@@ -112,7 +115,7 @@ public final class SeaweedFs implements AutoCloseable {
                 credentials.toAbsolutePath().toString());
     }
 
-    /** Stops the server's process, so that no request is answered, or lets the process go on. */
+    /** Suspends the server's process so that it responds to nothing, or resumes it. */
     public void setFrozen(boolean isFrozen) throws IOException, InterruptedException {
         new ProcessBuilder("kill", isFrozen ? "-STOP" : "-CONT", Long.toString(process.pid()))
                 .start()

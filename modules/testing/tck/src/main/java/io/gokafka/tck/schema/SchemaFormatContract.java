@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every schema format promises. A subclass gives the format, and a few texts in the format's language. */
+/** What every schema format promises. A subclass supplies the format and a few sample texts. */
 public abstract class SchemaFormatContract {
     private static final int MUTATIONS = 500;
 

@@ -100,7 +100,7 @@ final class InMemoryLog {
         return new SourceLogs.EpochEnd(known == null ? epoch : known, next.getValue());
     }
 
-    /** Gives batches while {@code room} is above 0, so the last batch may exceed the room. */
+    /** Returns batches while {@code room} is above 0, so the last one may exceed it. */
     Fetched read(SourceReader.Position position, long room) {
         if (position.offset() < start) {
             return new Fetched.BeforeStart(start);

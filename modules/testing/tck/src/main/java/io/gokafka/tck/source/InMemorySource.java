@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /**
  * A source cluster in memory. A test fills it, breaks it, and reads it through {@link #connect()}.
  *
- * <p>Threading: safe for use by several threads. Starts no thread.
+ * <p>Thread-safe. Starts no thread.
  */
 public final class InMemorySource {
     record Topic(UUID id, List<InMemoryLog> logs, Map<String, String> settings) {}
@@ -63,7 +63,7 @@ public final class InMemorySource {
         return new InMemoryConnection(this);
     }
 
-    /** Creates a topic, or replaces it by an empty topic with a new id. */
+    /** Creates a topic, or replaces it with an empty topic with a new ID. */
     public void createTopic(String name, int partitions, Map<String, String> settings) {
         change(() -> {
             topics.put(name, new Topic(new UUID(1, ++topicsCreated), new ArrayList<>(), new HashMap<>(settings)));
@@ -71,7 +71,7 @@ public final class InMemorySource {
         });
     }
 
-    /** Adds partitions until the topic has so many. */
+    /** Adds partitions until the topic has this many. */
     public void growTo(String topic, int partitions) {
         change(() -> {
             List<InMemoryLog> logs = topic(topic).logs();
@@ -91,18 +91,18 @@ public final class InMemorySource {
         change(() -> topics.remove(name));
     }
 
-    /** Leaves a topic out of the list of topics, as a broker does that is behind in the metadata. The topic's partitions still answer. */
+    /** Omits a topic from the listing, like a broker with stale metadata. Its partitions still respond. */
     public void unlistTopic(String name) {
         change(() -> unlistedTopics.add(name));
     }
 
-    /** Hides all other topics and groups from the listings, as a source does whose ACLs allow the link's user only some names. */
+    /** Hides all other topics and groups from the listings, like a source whose ACLs allow the link's user only some names. */
     public void showOnly(Predicate<String> topics, Predicate<String> groups) {
         visibleTopics = topics;
         visibleGroups = groups;
     }
 
-    /** The id of a topic; never {@link SourceTopics#NO_ID}. */
+    /** The ID of a topic; never {@link SourceTopics#NO_ID}. */
     public UUID topicId(String name) {
         return locked(() -> topic(name).id());
     }
@@ -115,7 +115,7 @@ public final class InMemorySource {
         });
     }
 
-    /** Leaves a gap of so many offsets at the end. */
+    /** Leaves a gap of this many offsets at the end. */
     public void skip(TopicPartition partition, long offsets) {
         change(() -> log(partition).skip(offsets));
     }
@@ -173,17 +173,17 @@ public final class InMemorySource {
         });
     }
 
-    /** Lets a function answer {@link Source#export}, by the kind and the part. */
+    /** Implements {@link Source#export} with a function of the kind and the part. */
     public void exportBy(BiFunction<String, String, Optional<byte[]>> answers) {
         exports = answers;
     }
 
-    /** Says whether a group has members. */
+    /** Sets whether a group has members. */
     public void setMembers(String group, boolean hasMembers) {
         change(() -> mark(groupsWithMembers, group, hasMembers));
     }
 
-    /** Says whether an unfinished transaction holds offsets of a group. */
+    /** Sets whether an unfinished transaction holds offsets of a group. */
     public void setUnstable(String group, boolean isUnstable) {
         change(() -> mark(unstableGroups, group, isUnstable));
     }
@@ -206,22 +206,22 @@ public final class InMemorySource {
         });
     }
 
-    /** Gives the source one broker that tells what the broker demands of its clients. */
+    /** Gives the source one broker that reports what it requires of its clients. */
     public void setBroker(SourceBroker broker) {
         change(() -> brokers = Map.of("1", new Outcome.Answered<>(broker)));
     }
 
-    /** Lets every call fail until {@link #heal()}. */
+    /** Makes every call fail until {@link #heal()}. */
     public void fail(SourceException failure) {
         change(() -> this.failure = Optional.of(failure));
     }
 
-    /** Lets one partition fail until {@link #heal()}. */
+    /** Makes one partition fail until {@link #heal()}. */
     public void fail(TopicPartition partition, SourceException failure) {
         change(() -> partitionFailures.put(partition, failure));
     }
 
-    /** Lets the reading of one group's offsets fail until {@link #heal()}. */
+    /** Makes reading one group's offsets fail until {@link #heal()}. */
     public void failGroup(String group, SourceException failure) {
         change(() -> groupFailures.put(group, failure));
     }
@@ -254,7 +254,7 @@ public final class InMemorySource {
         }
     }
 
-    /** Needs the lock. */
+    /** The caller must hold the lock. */
     @SuppressWarnings("WaitNotInLoop") // a fetch may return early without records
     void awaitChange(Duration atMost) {
         try {

@@ -1,4 +1,4 @@
-/** The contract of a source plugin, and a source in memory for tests of links. */
+/** The contract of a source plugin, and an in-memory source for testing links. */
 @NullMarked
 package io.gokafka.tck.source;
 

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What operators ask of topics and their partitions. */
+/** Samples of administrative requests for topics and partitions. */
 final class AdminSamples {
     private AdminSamples() {}
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What describes and changes the cluster and its topics. */
+/** Samples of requests that describe and change the cluster and its topics. */
 final class ClusterSamples {
     private ClusterSamples() {}
 

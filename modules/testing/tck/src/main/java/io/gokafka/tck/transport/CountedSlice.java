@@ -13,7 +13,7 @@ public final class CountedSlice implements LogSlice {
     private final AtomicInteger open;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Counts itself in, until it is closed. */
+    /** Counts as open until it is closed. */
     public CountedSlice(ByteBuffer bytes, AtomicInteger open) {
         this.bytes = LogSlice.of(bytes);
         this.open = open;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What consumer groups ask for. */
+/** Samples of consumer group requests. */
 final class GroupSamples {
     private GroupSamples() {}
 

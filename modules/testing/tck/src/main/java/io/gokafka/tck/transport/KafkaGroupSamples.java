@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What groups have had since Kafka's clients join them: static members, classic groups, terms, and operators who clean up. */
+/** Samples of the group features that Kafka clients use: static members, classic groups, terms and administrative cleanup. */
 final class KafkaGroupSamples {
     private static final CommitOffsets.Member STATIC = new CommitOffsets.Member("member-1", 4, Optional.of("größe €"));
 

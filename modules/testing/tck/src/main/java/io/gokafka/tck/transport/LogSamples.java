@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What reads and writes partitions. */
+/** Samples of requests that read and write partitions. */
 final class LogSamples {
     private static final long BIG = 1L << 40;
 

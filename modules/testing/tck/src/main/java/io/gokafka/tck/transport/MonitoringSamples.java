@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Samples of the status, of a broker's figures, and of log levels. */
+/** Samples of the status, of a broker's statistics, and of log levels. */
 final class MonitoringSamples {
     private static final long BIG = 1L << 40;
     private static final DescribeUsage.Disk DISK = new DescribeUsage.Disk(BIG, 2, 3);

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Seeded random requests and answers of every kind, for the tests of a transport's encoding. The values have the right types, but no meaning.
- * For one thread.
+ * Seeded random requests and responses of every kind, for testing a transport's encoding. The values have the right types but no meaning.
+ * Not thread-safe.
  */
 public final class RandomRequests {
     private static final int ATTEMPTS = 1000;
@@ -71,7 +71,7 @@ public final class RandomRequests {
         this.setsEveryField = setsEveryField;
     }
 
-    /** Requests and answers in which a collection may be empty, an optional value absent, and a number 0 or -1. */
+    /** Requests and responses in which a collection may be empty, an optional value absent, and a number 0 or -1. */
     public static RandomRequests of(long seed) {
         return new RandomRequests(seed, false);
     }
@@ -80,7 +80,7 @@ public final class RandomRequests {
         return new RandomRequests(seed, true);
     }
 
-    /** A request or an answer in a form whose {@code equals} compares batches and arrays by their bytes. */
+    /** A request or a response in a form whose {@code equals} compares batches and arrays by their bytes. */
     public static Object comparable(Object value) {
         return Views.of(value);
     }
@@ -90,7 +90,7 @@ public final class RandomRequests {
         return (Request<?>) value(kind);
     }
 
-    /** An answer to a kind of request. */
+    /** A response to a kind of request. */
     public Response answer(Class<?> kind) {
         Type request = Stream.of(kind.getGenericInterfaces())
                 .filter(type -> type instanceof ParameterizedType generic
@@ -138,7 +138,7 @@ public final class RandomRequests {
         return type.getRawType().equals(Set.class) ? Set.copyOf(elements) : elements;
     }
 
-    /** A record's constructor may refuse some values. */
+    /** A record's constructor may reject some values. */
     private Object record(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
         Class<?>[] types =

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Requests of every kind and answers to them, with every field set, and with every optional one absent. */
+/** Requests of every kind and their responses, once with every field set and once with every optional field absent. */
 final class Samples {
     static final UUID ID = UUID.fromString("123e4567-e89b-12d3-a456-426614174000");
     static final BrokerId NODE1 = new BrokerId("node1");
@@ -49,7 +49,7 @@ final class Samples {
 
     private Samples() {}
 
-    /** A request and its answer. */
+    /** A request and its response. */
     record Sample(Request<?> request, Response answer) {
         @Override
         public String toString() {

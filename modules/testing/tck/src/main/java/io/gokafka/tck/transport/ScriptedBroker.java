@@ -11,38 +11,38 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A broker that notes what it is asked, and answers what the test has told it. */
+/** A broker that records its requests, and responds as the test tells it to. */
 public final class ScriptedBroker implements Requests {
     private final List<Request<?>> received = new CopyOnWriteArrayList<>();
     private final List<RequestContext> callers = new CopyOnWriteArrayList<>();
     private volatile Function<Request<?>, CompletableFuture<?>> script = request -> CompletableFuture.failedFuture(
             new RequestException(ErrorCode.UNSUPPORTED, "the test has not said what to answer to " + request));
 
-    /** A broker that refuses everything, until it is told what to answer. */
+    /** Creates a broker that rejects everything until it is given a response. */
     public ScriptedBroker() {}
 
-    /** Answers every request with this from now on. */
+    /** Responds to every later request with this. */
     public void answers(Response answer) {
         script = _ -> CompletableFuture.completedFuture(answer);
     }
 
-    /** Answers every request with what this makes of it from now on. */
+    /** Responds to every later request with this function's result. */
     public void answersWith(Function<Request<?>, CompletableFuture<?>> next) {
         script = next;
     }
 
-    /** What was asked so far. */
+    /** The requests received so far. */
     public List<Request<?>> received() {
         return received;
     }
 
-    /** Who asked it. */
+    /** The contexts of those requests. */
     public List<RequestContext> callers() {
         return callers;
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the test answers what fits
+    @SuppressWarnings("unchecked") // the test supplies a response of the right type
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         callers.add(context);
         received.add(request);

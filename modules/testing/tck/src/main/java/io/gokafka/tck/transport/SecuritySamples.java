@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Samples of users, rules and quotas. */
+/** Samples of users, ACLs and quotas. */
 final class SecuritySamples {
     private static final Acl READ = Acl.allow("größe-€", Operation.READ, ResourceType.TOPIC, "orders*");
     private static final Acl DENY = Acl.allow("*", Operation.ALL, ResourceType.TRANSACTIONAL_ID, "*")

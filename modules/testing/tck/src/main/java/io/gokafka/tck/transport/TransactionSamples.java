@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What transactions ask for, and what belongs to them in other requests. */
+/** Samples of transaction requests, and of the transactional parts of other requests. */
 final class TransactionSamples {
     private static final long BIG = 1L << 40;
     private static final String NAME = "billing €";

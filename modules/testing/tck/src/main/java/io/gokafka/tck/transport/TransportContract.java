@@ -42,11 +42,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What every transport with both ends keeps, over real sockets of this machine. Subclass it, and say what to test.
+ * The contract of every transport that has both a server and a client side, tested over real local sockets. Subclass it to supply the
+ * transport.
  */
 @Timeout(60)
 public abstract class TransportContract {
-    /** Nothing listens there for long: the system chooses the port. */
+    /** Lets the system choose the port. */
     private static final HostPort ANY_PORT = new HostPort("127.0.0.1", 0);
 
     private static final RequestContext CALLER = new RequestContext("the tck", "local");
@@ -54,24 +55,26 @@ public abstract class TransportContract {
     private final ScriptedBroker broker = new ScriptedBroker();
     private TransportWorld world;
 
-    /** Creates the contract; each test has an instance of its own. */
+    /** For subclasses. Each test gets its own instance. */
     protected TransportContract() {}
 
-    /** The server's end. */
+    /** The server side. */
     protected abstract TransportProvider server();
 
-    /** The client's end. */
+    /** The client side. */
     protected abstract ClientTransportProvider client();
 
     /** The settings of a server that listens at an address. */
     protected abstract Map<String, String> listenAt(HostPort address);
 
-    /** The kinds of requests that the transport carries: as a rule, all. Others have to be refused as {@code UNSUPPORTED}. */
+    /**
+     * The kinds of request that the transport carries, which is usually all of them. It must reject the others with {@code UNSUPPORTED}.
+     */
     protected Set<Class<?>> carried() {
         return Set.of(Request.class.getPermittedSubclasses());
     }
 
-    /** Requests of every kind, for tests of what is to hold for all of them. */
+    /** Requests of every kind, for testing properties that must hold for all of them. */
     public static List<Request<?>> sampleRequests() {
         return Samples.all().stream().<Request<?>>map(Samples.Sample::request).toList();
     }
@@ -101,7 +104,7 @@ public abstract class TransportContract {
                 }));
     }
 
-    /** What is not declared is not there: it is refused as such, and no broker hears of it. */
+    /** An undeclared kind of request is rejected as unsupported, and never reaches the broker. */
     @TestFactory
     final Stream<DynamicTest> requestThatIsNotCarriedIsRefused() {
         return Samples.all().stream()

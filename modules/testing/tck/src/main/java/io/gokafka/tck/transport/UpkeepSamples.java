@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is asked of the logs of partitions beside reading and writing. */
+/** Samples of partition log requests other than reads and writes. */
 final class UpkeepSamples {
     private static final long BIG = 1L << 40;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Requests and answers in a form that can be compared: batches, slices and arrays by their bytes. */
+/** Requests and responses in a comparable form, in which batches, slices and arrays are compared by their bytes. */
 final class Views {
     private Views() {}
 
