@@ -167,7 +167,7 @@ final class BatchSink {
         }
     }
 
-    /** The batch's kind: {@code data}, or the name of a control batch's type. */
+    /** The batch's kind: {@code data}, {@code hole}, or the name of a control batch's type. */
     private static String type(RecordBatch batch) {
         if (batch.isHole()) {
             return "hole";

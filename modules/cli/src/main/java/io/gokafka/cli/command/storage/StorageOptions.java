@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Where the storage tools find plugins and their settings, and how they get at a broker's data. */
+/** The options that locate storage plugins and their settings, and helpers to open a stopped broker's data with them. */
 final class StorageOptions {
     @Parameter(
             names = "--config",
@@ -61,12 +61,12 @@ final class StorageOptions {
         if (plugins == null) {
             plugins = Plugins.discover(
                     Installation.current().pluginFolders(load(invocation).settings()));
-            var _ = plugins.features(); // the metadata may have their records
+            var _ = plugins.features(); // registers the record types that features store in the metadata
         }
         return plugins;
     }
 
-    /** Refuses a broker whose consensus plugin declares that it cannot go on without a majority. */
+    /** Rejects a broker whose consensus plugin cannot continue without a majority. */
     void checkRecoverable(Invocation invocation, StoppedBroker broker) {
         broker.consensus()
                 .filter(name -> !plugins(invocation).consensusForTools(name).supportsLeadAlone())
@@ -91,7 +91,7 @@ final class StorageOptions {
         return new StorageContext(broker.storageFolder(), all, Clock.systemUTC());
     }
 
-    /** The broker's settings, and those of some plugins. */
+    /** The broker's settings, including those of the given plugins. */
     Settings settings(Invocation invocation, StorageProvider... plugins) {
         return load(invocation)
                 .settings(List.of(plugins).stream()
@@ -99,7 +99,7 @@ final class StorageOptions {
                         .toList());
     }
 
-    /** The data directory that the command line names. */
+    /** The DIR argument. */
     static Path directory(Invocation invocation) {
         String directory = invocation.plain().last("DIR");
         try {
@@ -109,7 +109,7 @@ final class StorageOptions {
         }
     }
 
-    /** Looks at a broker's data. */
+    /** Opens a broker's storage read-only. */
     StorageInspection inspect(Invocation invocation, StoppedBroker broker) {
         return inspect(invocation, broker, StorageProvider::inspect);
     }
@@ -125,10 +125,10 @@ final class StorageOptions {
     }
 
     /**
-     * The log that a user means.
+     * Resolves the value of {@code --log}.
      *
-     * @param name its id, or {@code TOPIC-PARTITION}
-     * @throws CliException when there is none, or more than one
+     * @param name a log ID, or {@code TOPIC-PARTITION}
+     * @throws CliException unless exactly one log matches
      */
     static LogId log(String name, Collection<LogId> logs) {
         List<LogId> named = logs.stream()

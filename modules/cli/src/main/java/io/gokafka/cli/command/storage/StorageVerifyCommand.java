@@ -72,7 +72,7 @@ public final class StorageVerifyCommand implements Command {
                     : List.of(StorageOptions.log(log, inspection.list()));
             verification.logs(ids);
         } catch (CorruptLogException e) {
-            // So much is damaged that the storage cannot be read at all.
+            // The storage is too corrupt to be opened at all.
             findings.found(Optional.empty(), Finding.damaged(broker.storageFolder(), String.valueOf(e.getMessage())));
         }
     }
