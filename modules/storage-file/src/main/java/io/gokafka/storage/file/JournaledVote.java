@@ -10,11 +10,11 @@ import io.gokafka.api.storage.Vote;
  */
 record JournaledVote(long serial, Vote vote) {
     /** A log's serial increases by one with each new segment. A new log with the same name starts at a distant, random serial. */
-    private static final long SERIALS_OF_A_LOG = 1 << 20;
+    private static final long SERIALS_PER_LOG = 1 << 20;
 
     /** Whether the vote belongs to the log whose last segment now has this serial, rather than to an earlier log with the same name. */
     boolean isOfLogAt(long lastSerial) {
-        return Math.abs(lastSerial - serial) < SERIALS_OF_A_LOG;
+        return Math.abs(lastSerial - serial) < SERIALS_PER_LOG;
     }
 
     /**

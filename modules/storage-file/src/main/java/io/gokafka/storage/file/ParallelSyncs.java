@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Fsyncs the files of many logs in parallel, because a disk can serve concurrent fsyncs with a single cache flush. */
 final class ParallelSyncs {
-    private static final int LOGS_A_THREAD = 16;
+    private static final int LOGS_PER_THREAD = 16;
     private static final int MAX_THREADS = 16;
 
     /** The action to run for each log. */
@@ -23,7 +23,7 @@ final class ParallelSyncs {
 
     /** The number of threads worth using; at least 1. */
     static int threadsFor(int logs) {
-        return Math.clamp(logs / LOGS_A_THREAD, 1, MAX_THREADS);
+        return Math.clamp(logs / LOGS_PER_THREAD, 1, MAX_THREADS);
     }
 
     /** Waits until no action is running, then returns or throws one of the failures. After a failure, some logs may have been skipped. */

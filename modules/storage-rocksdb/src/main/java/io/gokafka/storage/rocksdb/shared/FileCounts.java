@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 final class FileCounts {
-    private static final int CHUNKS_OF_A_LOOK_UP = 64;
+    private static final int CHUNKS_PER_LOOKUP = 64;
 
     /** Looking up one chunk costs about as much as counting this many. */
     private static final int LOOK_UP_COST = 32;
@@ -125,7 +125,7 @@ final class FileCounts {
                 }
                 List<Chunk> chunks = chunksFrom(loss.segment(), next);
                 chunks.forEach(chunk -> subtract(chunk, before, now, emptied));
-                next = chunks.size() < CHUNKS_OF_A_LOOK_UP
+                next = chunks.size() < CHUNKS_PER_LOOKUP
                         ? Long.MAX_VALUE
                         : nextLost(loss, chunks.getLast().end().index());
             }
@@ -142,7 +142,7 @@ final class FileCounts {
 
     private List<Chunk> chunksFrom(IndexKeys.SegmentKey key, long from) {
         List<Chunk> chunks = index.read(
-                database -> database.chunks(key.log(), key.segment(), Chunk.Measure.INDEX, from, CHUNKS_OF_A_LOOK_UP));
+                database -> database.chunks(key.log(), key.segment(), Chunk.Measure.INDEX, from, CHUNKS_PER_LOOKUP));
         chunksRead += chunks.size();
         return chunks;
     }

@@ -9,7 +9,7 @@ final class RebuildSpace {
     private static final double UNMERGED = 1.5;
 
     /** A file's index entries take up to one part in this many of its size. */
-    private static final int ENTRIES_OF_A_FILE = 4;
+    private static final int ENTRIES_PER_FILE = 4;
 
     /** Left free for the commands that free space, in case there is no reserve. */
     private static final long FLOOR_BYTES = 2 << 20;
@@ -60,7 +60,7 @@ final class RebuildSpace {
 
     /** Whether one more file can be indexed and flushed without the reserve, which has to be left for freeing space. */
     boolean hasRoomToIndex(int file, long bufferedBytes) throws IOException {
-        long entries = Math.max(0, Disk.sizeOf(folder.file(file))) / ENTRIES_OF_A_FILE;
+        long entries = Math.max(0, Disk.sizeOf(folder.file(file))) / ENTRIES_PER_FILE;
         return folder.freeBytes() >= bufferedBytes + entries + FLOOR_BYTES;
     }
 

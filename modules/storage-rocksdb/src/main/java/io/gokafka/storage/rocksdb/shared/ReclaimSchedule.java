@@ -22,7 +22,7 @@ final class ReclaimSchedule implements AutoCloseable {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(30);
     private static final int PAUSES_PER_SCAN = 20;
-    private static final int FILES_OF_A_PAUSE = 128;
+    private static final int FILES_PER_PAUSE = 128;
 
     /** A pass finds nothing new while these stay the same. */
     private record Progress(long releases, int indexedFiles, boolean isFull) {}
@@ -89,7 +89,7 @@ final class ReclaimSchedule implements AutoCloseable {
 
     /** The first pass reads every file's summary, so a large broker delays it while its replicas start, unless the disk is full. */
     private void awaitStart() throws InterruptedException {
-        long pauses = Math.min(places.files().all().size() / FILES_OF_A_PAUSE, MAX_PAUSE.dividedBy(PAUSE));
+        long pauses = Math.min(places.files().all().size() / FILES_PER_PAUSE, MAX_PAUSE.dividedBy(PAUSE));
         for (long left = pauses; left > 0 && !reclaimer.isSpaceAwaited(); left--) {
             Thread.sleep(PAUSE);
         }

@@ -32,13 +32,13 @@ final class Reclaimer {
     private static final Duration SETTLING_INTERVAL = Duration.ofSeconds(30);
 
     /** Producers count as paused if the active file grows by less than this between two checks. */
-    private static final int BYTES_OF_A_PAUSE = 4 << 10;
+    private static final int BYTES_PER_PAUSE = 4 << 10;
 
     /** The minimum growth before another pause is acted on, so that an idle broker does nothing. */
     private static final int BYTES_BETWEEN_PAUSES = 1 << 20;
 
     /** With more files than this, the directory is not listed in every pass. */
-    private static final int LISTED_FILES_OF_A_PASS = 4096;
+    private static final int LISTED_FILES_PER_PASS = 4096;
 
     /**
      * The complete files at one point in time, and what was live in them. An older liveness would mistake a newer file's entries for dead,
@@ -108,7 +108,7 @@ final class Reclaimer {
     /** Runs one pass, and returns whether another one right away might free more. */
     boolean pass() throws IOException, InterruptedException {
         places.files().deleteRetired();
-        if (passes++ % (1 + scan.files().size() / LISTED_FILES_OF_A_PASS) == 0) {
+        if (passes++ % (1 + scan.files().size() / LISTED_FILES_PER_PASS) == 0) {
             places.files().closeVanished();
         }
         deleteDeadFiles(List.of());
@@ -301,7 +301,7 @@ final class Reclaimer {
     /** Completes the active file when producers pause and the file is worth sorting or gathering. To be called about once a second. */
     void rollInPause() throws IOException {
         long end = shared.end();
-        if (end - endAtLastLook < BYTES_OF_A_PAUSE && end - endAtLastPause >= BYTES_BETWEEN_PAUSES) {
+        if (end - endAtLastLook < BYTES_PER_PAUSE && end - endAtLastPause >= BYTES_BETWEEN_PAUSES) {
             endAtLastPause = end;
             Scatter scatter = Scatter.of(Place.file(end), Place.position(end), recentChunks(Place.file(end)));
             if (planner.rollsInPause(scatter, Place.position(end)) && !isFull()) {

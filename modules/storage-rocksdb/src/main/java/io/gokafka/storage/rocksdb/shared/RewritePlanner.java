@@ -17,7 +17,7 @@ final class RewritePlanner {
     private static final System.Logger LOG = System.getLogger(RewritePlanner.class.getName());
 
     /** Fewer quiet batches in the active file are read quickly enough. */
-    private static final int QUIET_ROWS_OF_A_ROLL = 1_000;
+    private static final int QUIET_ROWS_PER_ROLL = 1_000;
 
     private final RewritePolicy space;
     private final ErasurePolicy erasure;
@@ -112,7 +112,7 @@ final class RewritePlanner {
 
     /** Whether to roll the active file while producers are paused. A small file would later be merged, copying its busy logs too. */
     boolean rollsInPause(Scatter active, long length) {
-        return active.needsSorting() || (active.quietRows() >= QUIET_ROWS_OF_A_ROLL && !space.isSmall(length));
+        return active.needsSorting() || (active.quietRows() >= QUIET_ROWS_PER_ROLL && !space.isSmall(length));
     }
 
     /** Whether a file will be rewritten if nothing changes for a while. */

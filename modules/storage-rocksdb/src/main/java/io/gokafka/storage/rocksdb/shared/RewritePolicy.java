@@ -46,8 +46,8 @@ record RewritePolicy(long fileBytes, Predicate<FileUsage> expiresSoon) {
     private static final int MARGIN_DIVISOR = 8;
     private static final int SMALL_FILE_DIVISOR = 8;
     private static final int MAX_SMALL_FILES = 16;
-    private static final int MIN_GROWTH_OF_A_MERGE = 4;
-    private static final int MAX_FILES_OF_A_REWRITE = 256;
+    private static final int MIN_GROWTH_PER_MERGE = 4;
+    private static final int MAX_FILES_PER_REWRITE = 256;
     private static final int ROLL_DIVISOR = 128;
 
     /**
@@ -104,7 +104,7 @@ record RewritePolicy(long fileBytes, Predicate<FileUsage> expiresSoon) {
         }
         long bytes = lasting.stream().mapToLong(FileUsage::liveBytes).sum();
         return lasting.stream()
-                .filter(file -> file.liveBytes() <= bytes / MIN_GROWTH_OF_A_MERGE)
+                .filter(file -> file.liveBytes() <= bytes / MIN_GROWTH_PER_MERGE)
                 .collect(Collectors.toSet());
     }
 
@@ -119,7 +119,7 @@ record RewritePolicy(long fileBytes, Predicate<FileUsage> expiresSoon) {
         for (FileUsage file : wanted) {
             if (chosen.isEmpty()
                     ? fitsAlone(file, freeBytes)
-                    : chosen.size() < MAX_FILES_OF_A_REWRITE
+                    : chosen.size() < MAX_FILES_PER_REWRITE
                             && rows + file.liveRows() <= SharedLog.MAX_ROWS_OF_FILE
                             && bytes + file.liveBytes() <= Math.min(fileBytes, freeBytes / 2)) {
                 chosen.add(file);

@@ -35,8 +35,8 @@ import java.util.function.Consumer;
  * <p>Thread-safe.
  */
 public final class SharedStorage implements Storage {
-    private static final int FILES_OF_A_DISK = 128;
-    private static final long MIN_FILE_OF_A_SMALL_DISK = 1L << 20;
+    private static final int FILES_PER_DISK = 128;
+    private static final long MIN_FILE_BYTES = 1L << 20;
 
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
 
@@ -88,8 +88,8 @@ public final class SharedStorage implements Storage {
     /** A small disk gets small files. A rewrite needs room for a file's live bytes, and a full disk has only the broker's reserve. */
     private static long fileBytes(Path directory, RocksSettings settings) {
         try {
-            long ofDisk = PortableFiles.totalSpace(directory) / FILES_OF_A_DISK;
-            return Math.min(settings.fileSize(), Math.max(MIN_FILE_OF_A_SMALL_DISK, ofDisk));
+            long ofDisk = PortableFiles.totalSpace(directory) / FILES_PER_DISK;
+            return Math.min(settings.fileSize(), Math.max(MIN_FILE_BYTES, ofDisk));
         } catch (IOException e) {
             throw new StorageException("cannot determine the disk size for " + directory, e);
         }

@@ -17,15 +17,15 @@ final class SortPolicy {
     /** Fewer reads take too little time to matter. */
     private static final int MIN_SAVED_READS = 10_000;
 
-    private static final int MAX_COPIED_BYTES_FOR_A_SAVED_READ = 1 << 10;
+    private static final int MAX_COPIED_BYTES_PER_SAVED_READ = 1 << 10;
 
     /** Sorting frees next to nothing, so sorting leaves the last space to the rewrites that free space. */
-    private static final int FREE_BYTES_FOR_A_COPIED_BYTE = 8;
+    private static final int FREE_BYTES_PER_COPIED_BYTE = 8;
 
     private SortPolicy() {}
 
     static boolean isScattered(int file, long length, List<ChunkSummary> chunks) {
-        long enough = Math.max(MIN_SAVED_READS, length / MAX_COPIED_BYTES_FOR_A_SAVED_READ);
+        long enough = Math.max(MIN_SAVED_READS, length / MAX_COPIED_BYTES_PER_SAVED_READ);
         if (LogFolder.isMoved(file)
                 || chunks.stream().mapToLong(SortPolicy::savedReads).sum() < enough) {
             return false;
@@ -51,6 +51,6 @@ final class SortPolicy {
 
     /** Whether a file may be sorted or gathered now. A file that is mostly dead is left to die. */
     static boolean allows(FileUsage file, long freeBytes) {
-        return !RewritePolicy.isMostlyDead(file) && file.liveBytes() <= freeBytes / FREE_BYTES_FOR_A_COPIED_BYTE;
+        return !RewritePolicy.isMostlyDead(file) && file.liveBytes() <= freeBytes / FREE_BYTES_PER_COPIED_BYTE;
     }
 }
