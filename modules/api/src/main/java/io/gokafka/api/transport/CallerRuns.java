@@ -14,7 +14,7 @@ public final class CallerRuns {
 
     private CallerRuns() {}
 
-    /** Runs a task whose calls to {@link Requests#submit} may block until their response is complete. */
+    /** Runs a task whose calls to {@link io.gokafka.api.request.Requests#submit} may block until their response is complete. */
     public static void during(Runnable task) {
         ScopedValue.where(IS_ALLOWED, true).run(task);
     }

@@ -32,7 +32,7 @@ final class KafkaListeners {
     /**
      * Reads the listeners. As in Kafka's image, the listeners follow the advertised ones if only those are set.
      *
-     * @throws ConfigException if one is malformed, or uses a protocol other than PLAINTEXT
+     * @throws io.gokafka.api.config.ConfigException if one is malformed, or uses a protocol other than PLAINTEXT
      */
     KafkaListeners(KafkaSettings kafka, String hostName) {
         Map<String, HostPort> advertised = parse(kafka, "advertised.listeners");

@@ -25,7 +25,7 @@ record KafkaQuorum(Setting source, List<HostPort> controllers, HostPort own) {
     /**
      * Reads the quorum; empty for a single node.
      *
-     * @throws ConfigException if the node depends on others in a way that gokafka cannot follow
+     * @throws io.gokafka.api.config.ConfigException if the node depends on others in a way that gokafka cannot follow
      */
     static Optional<KafkaQuorum> of(KafkaSettings kafka, KafkaListeners listeners, Predicate<String> isOwnName) {
         checkRoles(kafka);

@@ -22,9 +22,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker's data directory: it belongs to one broker of one cluster, and one process at a time may have it.
+ * A broker's data directory. It belongs to one broker of one cluster, and only one process at a time may use it.
  *
- * <p>Lifecycle: from {@link #open} to {@link #close}; the lock ends with the process whatever happens.
+ * <p>Lifecycle: from {@link #open} to {@link #close}. The lock is always released when the process exits.
  */
 public final class DataDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(DataDirectory.class.getName());
@@ -54,16 +54,16 @@ public final class DataDirectory implements AutoCloseable {
         this.identity = identity;
     }
 
-    /** Whether a directory is that of a member of a cluster. One whose broker never got so far has a lock file at most. */
+    /** Whether a directory belongs to a cluster member. If its broker never joined, it has at most a lock file. */
     public static boolean isOfMember(Path path) {
         return Files.exists(path.resolve(IDENTITY_FILE));
     }
 
     /**
-     * Locks the directory, creating it when it is missing.
+     * Locks the directory, creating it if necessary.
      *
-     * @throws ConfigException when another process has it, it belongs to another broker, or it cannot be used
-     * @throws StorageException when its disk fails, or is full
+     * @throws ConfigException if another process has locked it, it belongs to another broker, or it is unusable
+     * @throws StorageException if its disk fails or is full
      */
     public static DataDirectory open(Path path, BrokerId broker) {
         FileChannel channel = null;
@@ -92,10 +92,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Locks the directory of a broker that does not run. Nothing is created or changed, unless to change it is asked for.
+     * Locks the directory of a stopped broker. Nothing is created or changed unless {@code toChange} is set.
      *
-     * @param toChange whether nobody else may use it meanwhile; else others may read as well, and a disk that takes no writes will do
-     * @throws ConfigException when a broker runs on it, somebody else changes it, or it is no broker's data directory
+     * @param toChange whether to lock it exclusively; otherwise other readers are allowed, and the disk may be read-only
+     * @throws ConfigException if a broker is running on it, another process is changing it, or it is not a broker's data directory
      */
     public static DataDirectory openStopped(Path path, boolean toChange) {
         FileChannel channel = null;
@@ -116,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** A copy of a data directory may come without a lock: then no broker has ever run on it. */
+    /** A copy of a data directory may lack the lock file, in which case no broker has ever run on it. */
     private static @Nullable FileChannel openLock(Path file, boolean toChange) throws IOException {
         if (toChange) {
             return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -158,7 +158,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             return channel.tryLock(0, Long.MAX_VALUE, shared);
         } catch (OverlappingFileLockException e) {
-            return null; // another broker of this very process has it
+            return null; // another broker in this process holds the lock
         }
     }
 
@@ -173,8 +173,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * The directory's own id stands in the lock file before any cluster is asked, so that a broker which dies while it joins is known
-     * again by the cluster.
+     * The directory's ID is written to the lock file before any cluster is contacted, so that the cluster recognizes a broker that crashed
+     * while joining.
      */
     private static UUID directoryId(FileChannel channel, @Nullable Identity identity) throws IOException {
         if (identity != null) {
@@ -185,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             return UUID.fromString(new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII));
         } catch (IllegalArgumentException e) {
-            UUID id = UUID.randomUUID(); // a new directory, or one whose making was cut short
+            UUID id = UUID.randomUUID(); // a new directory, or one whose creation was interrupted
             channel.write(ByteBuffer.wrap(id.toString().getBytes(StandardCharsets.US_ASCII)), 0);
             channel.force(true);
             return id;
@@ -197,7 +197,7 @@ public final class DataDirectory implements AutoCloseable {
         return directoryId;
     }
 
-    /** Takes the id out of the lock file. A directory that is emptied except for that hidden file then gets a new id. */
+    /** Removes the ID from the lock file, so that a directory that is emptied except for that hidden file gets a new one. */
     public void forgetId() {
         try {
             Objects.requireNonNull(lockChannel).truncate(0).force(true);
@@ -206,12 +206,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Who the directory belongs to; empty when it is new. */
+    /** The directory's owner; empty if it is new. */
     public Optional<Identity> identity() {
         return Optional.ofNullable(identity);
     }
 
-    /** Makes the directory a broker's, or notes what has changed; durable when it returns. */
+    /** Stores the directory's owner, or updates its details. Durable on return. */
     public void store(Identity newIdentity) {
         if (!newIdentity.equals(identity)) {
             IdentityFile.write(path.resolve(IDENTITY_FILE), newIdentity, isClosedToOlderVersions);
@@ -235,14 +235,14 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Where it is. */
+    /** The directory's path. */
     public Path path() {
         return path;
     }
 
     /**
-     * The folder that the storage has to itself. Nobody else can look into it, whatever files the storage makes there; one that is
-     * there already and is open to others is closed to them.
+     * The subdirectory that belongs to the storage plugin. Only its owner can access it, whatever files the plugin creates there; an
+     * existing one that is open to others has its permissions tightened.
      */
     public Path storageFolder() {
         Identity known = identity;
@@ -268,7 +268,7 @@ public final class DataDirectory implements AutoCloseable {
                 lock.release();
             }
         } catch (IOException e) {
-            // the lock ends with its channel
+            // closing the channel releases the lock
         }
         closeQuietly(lockChannel);
     }
