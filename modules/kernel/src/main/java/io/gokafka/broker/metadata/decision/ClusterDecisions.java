@@ -20,6 +20,7 @@ import io.gokafka.broker.metadata.ClusterRecordCodec;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,14 @@ public final class ClusterDecisions {
                 .map(id -> ForkedMetadata.changes(image, id, request.directory(), request.endpoints()))
                 .orElse(List.of());
         if (!fork.isEmpty()) {
-            return decision(fork, true);
+            // These only replace values that the log already has, so they need no level, and a fork of old data can
+            // register.
+            return new Decision<>(
+                    fork.stream()
+                            .map(ClusterRecordCodec::encode)
+                            .map(record -> new StateRecord(record.key(), record.value(), FeatureLevel.NONE))
+                            .toList(),
+                    true);
         }
         if (present.isPresent() && !present.get().directory().equals(request.directory())) {
             throw new RequestException(

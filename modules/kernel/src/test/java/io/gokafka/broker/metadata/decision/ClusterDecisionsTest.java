@@ -19,11 +19,16 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.LeaderChanged;
+import io.gokafka.broker.metadata.ClusterSecret;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.Records;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +44,28 @@ final class ClusterDecisionsTest {
 
     private static JoinCluster join(String name, int directory, Map<String, HostPort> endpoints) {
         return new JoinCluster(id(name), uuid(directory), endpoints, Optional.empty());
+    }
+
+    @Test
+    void aForkOfOldDataReplacesItsSecretBehindTheGate() {
+        ClusterState old = state(
+                new ClusterRecord.LevelRaised(new FeatureLevel(6)),
+                broker("a", 1),
+                new ClusterRecord.SecretSet(ClusterSecret.random(new SecureRandom())));
+        String fork = ClusterGeneration.forkOf(uuid(7).toString(), "copy");
+        JoinCluster request = new JoinCluster(
+                id("a"),
+                ClusterGeneration.directoryInFork(fork, uuid(1)),
+                endpoints(9),
+                Optional.of(fork),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty());
+
+        Decision<Boolean> joined = ClusterDecisions.join(old, request);
+
+        assertTrue(decoded(joined).getLast() instanceof ClusterRecord.SecretSet);
+        assertTrue(joined.records().stream().allMatch(record -> old.level().includes(record.needs())));
     }
 
     @Test
