@@ -13,7 +13,6 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.replica.Replica;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
@@ -89,8 +88,6 @@ final class MarkerDeliveryTest {
     @Test
     void aBusyPartitionDoesNotHoldUpTheOthers() {
         world.createTopic("t", 2);
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         UUID topic = world.metadata.image().topic("t").orElseThrow().id();
         world.hosted.add(
                 new PartitionKey(topic, 0), new Busy(world.hosted.find("t", 0).orElseThrow(), turn));

@@ -13,12 +13,21 @@ import io.gokafka.api.request.DescribeConfig.Resource;
 import io.gokafka.api.request.DescribeConfig.Source;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
-import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.Marks;
+import io.gokafka.broker.transfer.PortableStates;
 import io.gokafka.tck.consensus.Await;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +59,6 @@ final class GroupConfigHandlersTest {
 
     @Test
     void aGroupsSettingsAreChangedToldAndTakenBack() {
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         Await.result(world.send(alter(Operation.SET, Optional.of("50000"))));
         assertEquals(Optional.of("50000"), session().value());
         assertEquals(Source.GROUP, session().source());
@@ -70,8 +77,6 @@ final class GroupConfigHandlersTest {
         Change earliest = new Change("share.auto.offset.reset", Operation.SET, Optional.of("earliest"));
         AlterGroupConfig request = new AlterGroupConfig("workers", List.of(earliest), false, false);
 
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         Await.result(world.send(request));
         assertEquals(
                 new ShareGroupConfig.OffsetReset.Earliest(),
@@ -81,9 +86,33 @@ final class GroupConfigHandlersTest {
     }
 
     @Test
+    void anImportReportsASettingThatThisClusterRejectsAndCopiesTheRest() throws InterruptedException {
+        GroupConfigs source = new GroupConfigs(Map.of("share.delivery.count.limit", "1000", SESSION, "50000"));
+        ImportTerms terms = new ImportTerms(
+                "link source", Map.of(), _ -> true, Set.of(), new MarksInMemory(new HashSet<>()), false, 1, 1, false);
+
+        ImportReport report = PortableStates.of(world.features)
+                .find(GroupConfigs.class)
+                .orElseThrow()
+                .importFrom("workers", source, terms);
+
+        assertEquals(
+                List.of(Finding.Kind.MISSING),
+                report.findings().stream().map(Finding::kind).toList());
+        assertEquals(
+                Map.of(SESSION, "50000"), world.metadata.image().groupConfigs().get("workers"));
+    }
+
+    private record MarksInMemory(Set<String> all) implements Marks {
+        @Override
+        public void change(Collection<String> added, Collection<String> removed) {
+            all.addAll(added);
+            all.removeAll(removed);
+        }
+    }
+
+    @Test
     void onlyATopicWithThePrefixAndTheSettingTakesDeadLetters() {
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         List.of("dlq.closed", "dlq.open", "open").forEach(topic -> world.createTopic(topic, 1));
         Change enable = new Change(ShareSettings.TAKES_DEAD_LETTERS, Operation.SET, Optional.of("true"));
         List.of("dlq.open", "open")

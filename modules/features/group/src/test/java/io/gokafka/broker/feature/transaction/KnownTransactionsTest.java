@@ -37,7 +37,6 @@ import io.gokafka.broker.feature.group.GroupBroker;
 import io.gokafka.broker.feature.group.HangingOffsets;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.peer.Peers;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -73,8 +72,6 @@ final class KnownTransactionsTest {
     @BeforeEach
     void aTransactionWithAnOffsetIsOpen() {
         world.createTopic("t", 1);
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         ask(new FindTransactionCoordinator(ID));
         ask(new FindCoordinator(GROUP));
         init();
@@ -100,8 +97,7 @@ final class KnownTransactionsTest {
     @Test
     void aCoordinatorWithoutAMajorityIsNotTakenForOneThatKnowsNothing() {
         coordinator().follow(Optional.empty());
-        listing = () ->
-                CompletableFuture.completedFuture(new ListTransactions.Result(List.of())); // as earlier versions do
+        listing = () -> CompletableFuture.completedFuture(new ListTransactions.Result(List.of()));
 
         assertEquals(Optional.empty(), partitions());
     }

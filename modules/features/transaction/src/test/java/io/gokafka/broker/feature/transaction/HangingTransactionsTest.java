@@ -15,7 +15,6 @@ import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.TestBatches;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -44,8 +43,6 @@ final class HangingTransactionsTest {
     @BeforeEach
     void aTransactionIsOpen() throws InterruptedException {
         world.createTopic("t", 1);
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         ask(new FindTransactionCoordinator(ID));
         producer = ask(new InitProducer(
                         Optional.of(new InitProducer.Transactional(ID, Duration.ofMinutes(1), Optional.empty()))))

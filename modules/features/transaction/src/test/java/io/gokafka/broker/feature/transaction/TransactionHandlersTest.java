@@ -25,7 +25,6 @@ import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.TestBatches;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,11 +55,6 @@ final class TransactionHandlersTest {
         world.close();
     }
 
-    private void raiseLevel() {
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.NEWEST, world.metadata.image().brokers()));
-    }
-
     /** Tries again where clients do. */
     private <R extends Response> R ask(Request<R> request) {
         return Await.value(
@@ -83,7 +77,6 @@ final class TransactionHandlersTest {
     }
 
     private ProducerIdentity init() {
-        raiseLevel();
         ask(new FindTransactionCoordinator(ID));
         InitProducer.Result result =
                 ask(new InitProducer(Optional.of(new InitProducer.Transactional(ID, TIMEOUT, Optional.empty()))));
