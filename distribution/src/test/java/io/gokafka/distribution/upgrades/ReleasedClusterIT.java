@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedClusterIT {
     private static final String TOO_OLD = "is too old for a rolling upgrade to this version. Stop all brokers";
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     private Path folder;
@@ -86,7 +88,7 @@ class ReleasedClusterIT {
             List<BrokerNode> survivors = cluster.nodes().subList(0, 2);
             for (BrokerNode node : survivors) {
                 startAndAwaitPorts(node);
-                Await.until(node::logText, Kafka.TIMEOUT, () -> node.logText().contains("Started broker"));
+                Await.until(node::logText, START_TIMEOUT, () -> node.logText().contains("Started broker"));
             }
             // A killed release can leave a tail that looks like lost writes, and node3 might have had the only other
             // copy.
@@ -95,7 +97,7 @@ class ReleasedClusterIT {
             if (isInDoubt) {
                 for (BrokerNode node : survivors) {
                     node.kill();
-                    node.start("--set", "metadata-accept-loss=true");
+                    startAndAwaitPorts(node, "--set", "metadata-accept-loss=true");
                 }
             }
             // Two of three brokers must not raise the level, because the third may return with its old version.
@@ -148,10 +150,10 @@ class ReleasedClusterIT {
             old.stop();
             for (BrokerNode node : others) {
                 node.use(Image.built());
-                node.start();
+                startAndAwaitPorts(node);
             }
             awaitGate(cluster, "node3 is not responding");
-            old.start(stored.releasedFlags());
+            startAndAwaitPorts(old, stored.releasedFlags());
             awaitGate(cluster, "node3 is too old for a rolling upgrade");
 
             old.kill();
@@ -176,7 +178,7 @@ class ReleasedClusterIT {
     private static void assertExitsUntouched(BrokerNode node, String why, String... flags) throws IOException {
         Map<Path, Integer> before = contents(node.data());
         node.start(flags);
-        Await.until(() -> node.id() + " exits:\n" + node.logText(), TestCluster.TIMEOUT, () -> !node.isRunning());
+        Await.until(() -> node.id() + " exits:\n" + node.logText(), START_TIMEOUT, () -> !node.isRunning());
         assertNotEquals(0, node.exitCode().orElseThrow(), node::logText);
         assertTrue(node.lastOutput().contains(why), node::logText);
         assertEquals(before, contents(node.data()));
@@ -198,7 +200,7 @@ class ReleasedClusterIT {
     /** A broker without a majority cannot become ready. */
     private static void startAndAwaitPorts(BrokerNode node, String... flags) throws IOException {
         node.start(flags);
-        Await.until(() -> node.id() + " listens:\n" + node.logText(), Kafka.TIMEOUT.multipliedBy(3), () -> {
+        Await.until(() -> node.id() + " listens:\n" + node.logText(), START_TIMEOUT, () -> {
             assertTrue(node.isRunning(), node::logText);
             new Socket(InetAddress.getLoopbackAddress(), node.ports()[0]).close();
             return true;
