@@ -140,42 +140,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Writes the jar's Class-Path and the list of features from the dependencies. -->
-            <id>manifest</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>${project.basedir}/src/build/BrokerManifest.java</argument>
-                <argument>${project.basedir}/../..</argument>
-                <argument>${project.version}</argument>
-                <classpath/>
-                <argument>${project.build.directory}/MANIFEST.MF</argument>
-                <argument>${project.build.outputDirectory}/META-INF/gokafka-features</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestFile>${project.build.directory}/MANIFEST.MF</manifestFile>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

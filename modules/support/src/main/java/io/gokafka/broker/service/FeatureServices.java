@@ -1,9 +1,6 @@
 package io.gokafka.broker.service;
 
 import io.gokafka.api.config.ConfigException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,15 +9,9 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the providers of a feature service, even in a fat jar. A packager that does not merge the files in {@code META-INF/services} keeps
- * only one feature's file, so the broker's jar has a second list, with a "SERVICE PROVIDER" line for each provider.
- */
+/** Finds the providers of a feature's service: those on the module path or class path, and those in plugin directories. */
 public final class FeatureServices {
-    private static final String LIST = "META-INF/gokafka-features";
-
     /** The providers from plugin directories, by service and class. Guarded by the class's lock, as is {@link #LOADED}. */
     private static final Map<Class<?>, Map<Class<?>, Object>> ADDED = new HashMap<>();
 
@@ -61,35 +52,6 @@ public final class FeatureServices {
         Map<String, T> found = new TreeMap<>();
         declared.forEach(provider -> found.put(provider.getClass().getName(), provider));
         takeAdded(service).forEach(provider -> found.put(provider.getClass().getName(), provider));
-        if (!service.getModule().isNamed()) {
-            listed(service).forEach(name -> found.computeIfAbsent(name, _ -> create(service, name)));
-        }
         return List.copyOf(found.values());
-    }
-
-    private static List<String> listed(Class<?> service) {
-        String start = service.getName() + " ";
-        try (InputStream in = service.getClassLoader().getResourceAsStream(LIST)) {
-            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return text.lines()
-                    .filter(line -> line.startsWith(start))
-                    .map(line -> line.substring(start.length()))
-                    .toList();
-        } catch (IOException e) {
-            throw new ServiceConfigurationError("cannot read " + LIST, e);
-        }
-    }
-
-    private static <T> @Nullable T create(Class<T> service, String provider) {
-        try {
-            return Class.forName(provider, true, service.getClassLoader())
-                    .asSubclass(service)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ClassNotFoundException _) {
-            return null; // the program leaves this feature out
-        } catch (ReflectiveOperationException e) {
-            throw new ServiceConfigurationError("cannot instantiate " + provider, e);
-        }
     }
 }
