@@ -7,7 +7,16 @@ module io.gokafka.common {
     requires org.apache.commons.io;
     requires static org.jspecify;
 
+    exports io.gokafka.common.file;
     exports io.gokafka.common.log;
+    exports io.gokafka.common.memory;
+    exports io.gokafka.common.net;
+    exports io.gokafka.common.port;
+    exports io.gokafka.common.request;
+    exports io.gokafka.common.storage;
     exports io.gokafka.common.text;
+    exports io.gokafka.common.thread;
     exports io.gokafka.common.time;
+    exports io.gokafka.common.tls;
+    exports io.gokafka.common.topic;
 }

@@ -8,6 +8,7 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.cli.InProcessCommand;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.tls.TlsContexts;
 import io.gokafka.kit.process.Image;
 import io.gokafka.kit.process.Ports;
 import io.gokafka.tck.consensus.Await;
@@ -138,7 +139,8 @@ public final class TestCluster implements AutoCloseable {
 
     /** Logs in as another user than {@link #connect} does. */
     public GokafkaClient connectAs(String user, String password) {
-        ClientSecurity security = ClientSecurity.trusting(login.orElseThrow().resolveSibling("ca.pem"));
+        ClientSecurity security =
+                ClientSecurity.of(TlsContexts.trusting(login.orElseThrow().resolveSibling("ca.pem")));
         return GokafkaClient.connect(ClientConfig.of(bootstrap()).withSecurity(security.withPassword(user, password)));
     }
 

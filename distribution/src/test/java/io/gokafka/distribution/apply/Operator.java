@@ -3,7 +3,6 @@ package io.gokafka.distribution.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.TopicNames;
-import io.gokafka.api.config.TopicSynonyms;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -16,6 +15,7 @@ import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.topic.TopicSynonyms;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

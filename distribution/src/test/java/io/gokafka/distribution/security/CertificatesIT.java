@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.tls.KeyFile;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.fixture.Child;
 import io.gokafka.distribution.fixture.Kafka;

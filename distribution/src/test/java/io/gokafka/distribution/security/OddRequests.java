@@ -1,7 +1,7 @@
 package io.gokafka.distribution.security;
 
 import io.gokafka.api.request.Metadata;
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.port.PortLimits;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;

@@ -49,10 +49,7 @@ final class LayersTest {
     private static final String LIFECYCLE = "lifecycle";
 
     /** These uses close cycles through released packages, whose classes cannot move. Add no use here. */
-    private static final Set<String> RELEASED_CYCLES = Set.of(
-            "io.gokafka.api.security uses io.gokafka.api.request",
-            "io.gokafka.api.tls uses io.gokafka.api.request",
-            "io.gokafka.api.tls uses io.gokafka.api.security");
+    private static final Set<String> RELEASED_CYCLES = Set.of();
 
     private static final Pattern COMMENT_OR_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");

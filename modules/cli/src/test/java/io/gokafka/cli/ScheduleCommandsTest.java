@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.CancelSchedule.Outcome;
@@ -20,6 +19,7 @@ import io.gokafka.api.request.ListSchedules.Schedule;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.topic.Murmur2;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

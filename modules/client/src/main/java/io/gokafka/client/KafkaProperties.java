@@ -2,13 +2,13 @@ package io.gokafka.client;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.api.tls.KeyFile;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.InvalidTextException;
 import io.gokafka.common.text.TextFiles;
+import io.gokafka.common.tls.KeyFile;
+import io.gokafka.common.tls.TlsContexts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.gokafka.client;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.tls.TlsContexts;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;

@@ -1,11 +1,11 @@
 package io.gokafka.client;
 
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.CancelSchedule.Outcome;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.SchedulePage;
 import io.gokafka.client.cluster.Caller;
+import io.gokafka.common.topic.Murmur2;
 import java.util.Optional;
 
 /**

@@ -2,8 +2,8 @@ package io.gokafka.client;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ValueSlips;
-import io.gokafka.api.tls.KeyFile;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.tls.KeyFile;
+import io.gokafka.common.tls.TlsContexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

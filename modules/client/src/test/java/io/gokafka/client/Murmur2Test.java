@@ -3,7 +3,7 @@ package io.gokafka.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.record.Murmur2;
+import io.gokafka.common.topic.Murmur2;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

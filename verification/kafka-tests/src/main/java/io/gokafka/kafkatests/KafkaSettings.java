@@ -1,6 +1,6 @@
 package io.gokafka.kafkatests;
 
-import io.gokafka.api.config.TopicSynonyms;
+import io.gokafka.common.topic.TopicSynonyms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

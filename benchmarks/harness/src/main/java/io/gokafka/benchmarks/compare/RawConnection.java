@@ -1,6 +1,6 @@
 package io.gokafka.benchmarks.compare;
 
-import io.gokafka.api.tls.TlsChannel;
+import io.gokafka.common.tls.TlsChannel;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;

@@ -1,12 +1,12 @@
 package io.gokafka.broker.admin;
 
-import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.common.topic.ConsumerLag;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

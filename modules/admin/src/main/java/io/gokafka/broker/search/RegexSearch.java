@@ -3,9 +3,9 @@ package io.gokafka.broker.search;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.gokafka.api.RegexSize;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.text.RegexSize;
 import java.util.ArrayList;
 import java.util.List;
 

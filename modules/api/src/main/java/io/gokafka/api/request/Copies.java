@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,12 +12,13 @@ import java.util.Set;
  * Unmodifiable copies of collections whose keys a client chooses. {@link Map#copyOf} and {@link Set#copyOf} take quadratic time when many
  * keys have similar hash codes. A {@link HashMap} keeps such keys in a tree, if they are {@link Comparable}.
  */
-final class Copies {
+@Internal
+public final class Copies {
     private static final int FEW = 64;
 
     private Copies() {}
 
-    static <K extends Comparable<K>, V> Map<K, V> of(Map<K, V> map) {
+    public static <K extends Comparable<K>, V> Map<K, V> of(Map<K, V> map) {
         if (map.size() <= FEW) {
             return Map.copyOf(map);
         }
@@ -25,7 +27,7 @@ final class Copies {
         return Collections.unmodifiableMap(copy);
     }
 
-    static <E extends Comparable<E>> Set<E> of(Set<E> set) {
+    public static <E extends Comparable<E>> Set<E> of(Set<E> set) {
         if (set.size() <= FEW) {
             return Set.copyOf(set);
         }

@@ -2,10 +2,6 @@ package io.gokafka.api.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.tls.KeyFile;
-import io.gokafka.api.tls.TlsContexts;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,17 +18,6 @@ public record ClientSecurity(SSLContext tls, Optional<Supplier<String>> authoriz
     /** Uses TLS with this context, and no credentials other than its certificate. */
     public static ClientSecurity of(SSLContext tls) {
         return new ClientSecurity(tls, Optional.empty());
-    }
-
-    /**
-     * Uses TLS, trusting the certificate authorities in a PEM file.
-     *
-     * @throws ConfigException if the file cannot be used
-     */
-    public static ClientSecurity trusting(Path authorities) {
-        return of(TlsContexts.of(
-                Optional.empty(),
-                TlsContexts.trust(KeyFile.read(authorities, "").certificates())));
     }
 
     /** A copy that authenticates with a password. */

@@ -37,7 +37,7 @@ public interface Quotas {
     }
 
     /**
-     * Counts a user's connection. {@link PortGuard} calls this on each login. The default counts nothing.
+     * Counts a user's connection. {@code PortGuard} calls this on each login. The default counts nothing.
      *
      * @return an action to run once when the connection ends or switches to another user
      */

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  *
  * <p><b>Corruption.</b> A read throws {@link CorruptLogException} if the storage engine notices that bytes are not what was written, are
  * missing, or cannot be read from the disk. The engine need not check for this, because callers that rely on the data verify it
- * ({@link EntryVerifier}).
+ * ({@code EntryVerifier}).
  *
  * <p><b>A lost index.</b> While a storage engine rebuilds its index, a read may wait for its entries; see {@link IndexWaits}.
  *
@@ -91,7 +91,7 @@ public interface PartitionLog {
 
     /**
      * Reads complete entries by index for replication, including those without offsets. If {@code fromIndex} is within a hole, the first
-     * entry may begin before it; {@link EntryRun} reports where.
+     * entry may begin before it; {@code EntryRun} reports where.
      *
      * @param fromIndex {@code firstIndex} or higher
      * @param toIndex the last index to read, inclusive; may be beyond the end; if it is below {@code fromIndex}, nothing is read

@@ -56,6 +56,7 @@ import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.common.request.RequestTypes;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,7 +92,7 @@ final class FeaturesTest {
 
     @Test
     void everyRequestHasAHandler() {
-        Set<Class<?>> unhandled = new HashSet<>(List.of(Request.class.getPermittedSubclasses()));
+        Set<Class<?>> unhandled = new HashSet<>(RequestTypes.ALL);
         List<BrokerFeature> features = new ArrayList<>(BuiltInFeatures.all());
         features.add(new ProbeFeature(
                 context -> unhandled.removeAll(context.requests().kinds())));

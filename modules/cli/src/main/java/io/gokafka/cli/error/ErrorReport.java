@@ -1,13 +1,13 @@
 package io.gokafka.cli.error;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.InvalidTextException;
 import io.gokafka.launcher.local.BrokerFailedException;
 import io.gokafka.launcher.local.LaunchException;

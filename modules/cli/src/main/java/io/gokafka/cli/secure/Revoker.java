@@ -1,8 +1,8 @@
 package io.gokafka.cli.secure;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.tls.KeyFile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.channels.FileChannel;

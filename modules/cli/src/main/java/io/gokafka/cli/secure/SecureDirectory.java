@@ -1,8 +1,8 @@
 package io.gokafka.cli.secure;
 
 import io.gokafka.api.security.ScramCredential;
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.tls.KeyFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

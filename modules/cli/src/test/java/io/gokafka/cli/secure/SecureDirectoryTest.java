@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.common.tls.KeyFile;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

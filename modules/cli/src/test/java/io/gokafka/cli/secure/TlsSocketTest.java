@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.KeyFile;
-import io.gokafka.api.tls.TlsContexts;
-import io.gokafka.api.tls.TlsSocket;
+import io.gokafka.common.tls.GuardedTls;
+import io.gokafka.common.tls.KeyFile;
+import io.gokafka.common.tls.TlsContexts;
+import io.gokafka.common.tls.TlsSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -42,7 +43,7 @@ class TlsSocketTest {
             try (ExecutorService threads = Executors.newCachedThreadPool();
                     TlsSocket.Server server = new TlsSocket.Server()) {
                 server.bind(new InetSocketAddress("127.0.0.1", 0));
-                Future<Long> echoed = threads.submit(() -> echo(server, new Tls(context, context)));
+                Future<Long> echoed = threads.submit(() -> echo(server, new GuardedTls(context, context)));
                 try (SSLSocket client =
                         (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", server.getLocalPort())) {
                     client.setEnabledProtocols(new String[] {protocol});

@@ -1,6 +1,6 @@
 package io.gokafka.raft.builtin;
 
-import io.gokafka.api.storage.EntryRun;
+import io.gokafka.common.storage.EntryRun;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.TermStart;
-import io.gokafka.api.storage.support.SnapshotCheck;
+import io.gokafka.common.storage.SnapshotCheck;
 import io.gokafka.raft.message.VotersValue;
 import io.gokafka.raft.replica.InvariantBroken;
 import io.gokafka.raft.replica.LogSyncer;

@@ -1,10 +1,10 @@
 package io.gokafka.raft.builtin;
 
-import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.common.thread.DeferredWakeUps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

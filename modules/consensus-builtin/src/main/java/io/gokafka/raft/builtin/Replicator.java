@@ -1,11 +1,11 @@
 package io.gokafka.raft.builtin;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
+import io.gokafka.common.storage.EntryRun;
+import io.gokafka.common.storage.EntryVerifier;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ReplicaOptions;

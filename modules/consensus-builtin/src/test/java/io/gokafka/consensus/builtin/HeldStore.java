@@ -1,10 +1,10 @@
 package io.gokafka.consensus.builtin;
 
-import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.SnapshotStore;
 import io.gokafka.api.storage.VoteStore;
+import io.gokafka.common.storage.ForwardingPartitionLog;
 import java.util.concurrent.CountDownLatch;
 
 /** A store whose syncs can be held up, as on a disk that is busy. Safe for use by several threads. */

@@ -1,7 +1,6 @@
 package io.gokafka.raft.builtin;
 
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
@@ -13,6 +12,7 @@ import io.gokafka.api.storage.SnapshotStore;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.VoteStore;
+import io.gokafka.common.storage.ForwardingPartitionLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

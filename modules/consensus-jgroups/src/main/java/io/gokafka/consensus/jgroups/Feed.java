@@ -2,14 +2,14 @@ package io.gokafka.consensus.jgroups;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
+import io.gokafka.common.storage.EntryRun;
+import io.gokafka.common.storage.EntryVerifier;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.SpareFollowers;
 import java.util.Optional;

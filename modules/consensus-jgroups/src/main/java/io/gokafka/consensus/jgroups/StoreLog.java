@@ -12,7 +12,7 @@ import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.SnapshotCheck;
+import io.gokafka.common.storage.SnapshotCheck;
 import io.gokafka.consensus.stack.RaftIds;
 import io.gokafka.raft.replica.Doubt;
 import io.gokafka.raft.replica.LogSyncer;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.coordinator;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.memory.Reservation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

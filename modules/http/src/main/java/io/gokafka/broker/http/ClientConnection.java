@@ -1,9 +1,9 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.CpuThreads;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.common.time.Deadline;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryAccount;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.PortGuard;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
+import io.gokafka.common.port.PortGuard;
+import io.gokafka.common.port.PortLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,8 +1,8 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.HeapScale;
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.file.FileDescriptors;
+import io.gokafka.common.port.PortLimits;
 import java.time.Duration;
 
 /** The limits of the HTTP port. Those shared by all ports are in {@link PortLimits}. */

@@ -1,7 +1,7 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
-import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.thread.CryptoThreads;
+import io.gokafka.common.tls.GuardedTls;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -100,7 +100,7 @@ class HttpsTest {
         SSLContext context = context(KEYS);
         status.security = new Security(
                 SecurityMode.REQUIRED,
-                Optional.of(new Tls(context, context)),
+                Optional.of(new GuardedTls(context, context)),
                 Optional.of(new NamedLogins()),
                 Rights.ALL,
                 Quotas.NONE,

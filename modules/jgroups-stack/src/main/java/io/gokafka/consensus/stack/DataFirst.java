@@ -1,6 +1,6 @@
 package io.gokafka.consensus.stack;
 
-import io.gokafka.api.DeferredWakeUps;
+import io.gokafka.common.thread.DeferredWakeUps;
 import java.util.Iterator;
 import org.jgroups.Message;
 import org.jgroups.util.MaxOneThreadPerSender;

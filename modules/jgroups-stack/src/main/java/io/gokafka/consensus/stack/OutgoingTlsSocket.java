@@ -2,8 +2,8 @@ package io.gokafka.consensus.stack;
 
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.CryptoThreads;
-import io.gokafka.api.tls.TlsSocket;
+import io.gokafka.common.thread.CryptoThreads;
+import io.gokafka.common.tls.TlsSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

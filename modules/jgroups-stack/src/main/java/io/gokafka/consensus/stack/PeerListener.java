@@ -2,13 +2,13 @@ package io.gokafka.consensus.stack;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.PortGuard;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.api.tls.CryptoThreads;
-import io.gokafka.api.tls.TlsSocket;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortGuard;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.thread.CryptoThreads;
+import io.gokafka.common.tls.TlsSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

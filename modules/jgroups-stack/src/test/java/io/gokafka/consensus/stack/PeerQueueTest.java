@@ -3,7 +3,7 @@ package io.gokafka.consensus.stack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.DeferredWakeUps;
+import io.gokafka.common.thread.DeferredWakeUps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -14,7 +14,8 @@ import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.tls.GuardedTls;
+import io.gokafka.common.tls.TlsContexts;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.TestCluster;
 import java.io.IOException;
@@ -295,7 +296,7 @@ class SecuredPeersTest {
         SSLContext context = TlsContexts.of(Optional.of(IDENTITY.getFirst()), new SlowTrust());
         return new Security(
                 SecurityMode.REQUIRED,
-                Optional.of(new Tls(context, context)),
+                Optional.of(new GuardedTls(context, context)),
                 Optional.empty(),
                 Rights.ALL,
                 Quotas.NONE,

@@ -1,7 +1,7 @@
 package io.gokafka.broker.disk;
 
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

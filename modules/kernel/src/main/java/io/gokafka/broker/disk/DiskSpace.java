@@ -1,8 +1,8 @@
 package io.gokafka.broker.disk;
 
 import io.gokafka.api.request.DescribeUsage;
-import io.gokafka.api.storage.support.PortableFiles;
 import io.gokafka.broker.partition.replica.FreeSpace;
+import io.gokafka.common.file.PortableFiles;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

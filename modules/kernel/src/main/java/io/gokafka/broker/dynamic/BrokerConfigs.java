@@ -1,9 +1,9 @@
 package io.gokafka.broker.dynamic;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.config.TopicSynonyms;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Source;
+import io.gokafka.common.topic.TopicSynonyms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

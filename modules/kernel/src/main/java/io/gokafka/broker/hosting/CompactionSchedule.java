@@ -1,8 +1,6 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.consensus.ConsensusException;
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.compaction.CompactionRate;
@@ -10,6 +8,8 @@ import io.gokafka.broker.config.BrokerConfig.CheckIntervals;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;

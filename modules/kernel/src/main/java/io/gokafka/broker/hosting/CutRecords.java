@@ -2,12 +2,12 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.offline.SetAsideFolder;
+import io.gokafka.common.storage.EntryRun;
+import io.gokafka.common.storage.EntryVerifier;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
-import io.gokafka.api.storage.PlacedSlice;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.common.storage.EntryVerifier;
+import io.gokafka.common.storage.PlacedSlice;
 
 /**
  * Verifies the checksums of a replica's vote, snapshot and committed entries. Committed entries can be dropped but never changed, so

@@ -1,11 +1,11 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.request.DescribeLeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

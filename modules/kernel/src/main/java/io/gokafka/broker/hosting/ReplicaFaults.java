@@ -2,11 +2,11 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.replica.FreeSpace;
+import io.gokafka.common.file.Shortage;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
@@ -10,6 +9,7 @@ import io.gokafka.api.storage.StorageScrub;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.storage.EntryVerifier;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.hosting;
 
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.partition.replica.FreeSpace;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
@@ -15,6 +14,7 @@ import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.upgrade.LocalUpgrade;
+import io.gokafka.common.request.DescribeFounding;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.datadir.DefaultStorageFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import io.gokafka.common.request.ContactBroker;
+import io.gokafka.common.request.DescribeFounding;
+import io.gokafka.common.request.DescribeFounding.Founder;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

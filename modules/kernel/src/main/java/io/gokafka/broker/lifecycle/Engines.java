@@ -2,7 +2,6 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
@@ -15,6 +14,7 @@ import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.FoundersFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import io.gokafka.common.request.DescribeFounding;
+import io.gokafka.common.request.DescribeFounding.Founder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

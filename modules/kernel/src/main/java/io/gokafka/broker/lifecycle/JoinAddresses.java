@@ -2,13 +2,13 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
 import io.gokafka.broker.peer.DirectCall;
+import io.gokafka.common.request.DescribeFounding;
 import io.gokafka.common.time.Deadline;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;

@@ -2,11 +2,11 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.replica.FreeSpace;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.file.Shortage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

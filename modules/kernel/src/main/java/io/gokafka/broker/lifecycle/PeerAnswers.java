@@ -2,14 +2,14 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.DefaultStorageFile;
 import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.common.request.ContactBroker;
+import io.gokafka.common.request.DescribeFounding;
+import io.gokafka.common.request.DescribeFounding.Founder;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;

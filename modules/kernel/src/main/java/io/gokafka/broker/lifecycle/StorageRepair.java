@@ -1,6 +1,5 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.datadir.DataDirectory;
@@ -9,6 +8,7 @@ import io.gokafka.broker.datadir.IdentityFile;
 import io.gokafka.broker.datadir.OwnerOnly;
 import io.gokafka.broker.hosting.Repairs;
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.offline;
 
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.VerifyListener;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.SnapshotCheck;
+import io.gokafka.common.storage.SnapshotCheck;
 import java.util.Collection;
 import java.util.Optional;
 

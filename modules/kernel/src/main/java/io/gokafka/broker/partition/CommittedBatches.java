@@ -4,12 +4,12 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.partition.LogPin.Position;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.common.storage.EntryRun;
+import io.gokafka.common.storage.EntryVerifier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 

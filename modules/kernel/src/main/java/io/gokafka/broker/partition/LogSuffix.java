@@ -1,10 +1,10 @@
 package io.gokafka.broker.partition;
 
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.common.storage.EntryRun;
+import io.gokafka.common.storage.EntryVerifier;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 

@@ -2,7 +2,6 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.broker.partition.read.PartitionReader;
@@ -15,6 +14,7 @@ import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.request.DescribeLeaders;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;

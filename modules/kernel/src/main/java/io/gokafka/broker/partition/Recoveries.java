@@ -1,11 +1,11 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.consensus.ReplicaGroup;
-import io.gokafka.api.request.DescribeLeaders;
-import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.TermStart;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.request.DescribeLeaders;
+import io.gokafka.common.storage.EntryRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

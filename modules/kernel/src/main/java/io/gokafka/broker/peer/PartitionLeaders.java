@@ -1,8 +1,8 @@
 package io.gokafka.broker.peer;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.Collection;
 import java.util.Map;
 

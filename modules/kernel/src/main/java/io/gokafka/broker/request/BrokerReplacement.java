@@ -2,9 +2,7 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.identity.AdmissionRules;
 import io.gokafka.broker.identity.Applicant;
@@ -13,6 +11,8 @@ import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.metadata.decision.ReplacementDecisions;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.common.request.DescribeFounding;
+import io.gokafka.common.request.JoinCluster;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.config.TopicSynonyms;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Entry;
 import io.gokafka.api.request.DescribeConfig.Fallback;
@@ -21,6 +20,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
+import io.gokafka.common.topic.TopicSynonyms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.StorageException;
@@ -12,6 +11,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Recoveries;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.common.request.DescribeLeaders;
 import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.datadir.ClusterGeneration;
+import io.gokafka.common.request.JoinCluster;
 
 /**
  * Rejects requests from brokers that a recovery excluded. They still know this broker's address, and would send it their transaction

@@ -3,7 +3,6 @@ package io.gokafka.broker.request;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ElectLeader;
@@ -23,6 +22,7 @@ import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.security.quota.ClientQuotas;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.List;
 import java.util.function.Supplier;
 

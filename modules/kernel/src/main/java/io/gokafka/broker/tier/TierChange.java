@@ -1,8 +1,8 @@
 package io.gokafka.broker.tier;
 
 import io.gokafka.api.record.ControlBatch;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.List;
 
 /** A change to a {@link TierList}, stored as the value of a {@link ControlBatch.Type#TIERED} batch. */

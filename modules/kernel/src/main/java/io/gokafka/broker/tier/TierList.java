@@ -1,7 +1,7 @@
 package io.gokafka.broker.tier;
 
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

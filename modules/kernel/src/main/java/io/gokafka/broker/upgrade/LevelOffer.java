@@ -2,12 +2,12 @@ package io.gokafka.broker.upgrade;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.peer.DirectCall;
 import io.gokafka.broker.peer.PeerRequest;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.DescribeFounding;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

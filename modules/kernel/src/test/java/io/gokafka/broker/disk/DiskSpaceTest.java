@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

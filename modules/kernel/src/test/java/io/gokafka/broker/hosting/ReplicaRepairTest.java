@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.ConsensusException;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
@@ -19,6 +18,7 @@ import io.gokafka.broker.fake.DamagedFiles;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.common.request.DescribeLeaders;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

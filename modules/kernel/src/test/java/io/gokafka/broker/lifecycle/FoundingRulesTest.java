@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import io.gokafka.common.request.DescribeFounding;
+import io.gokafka.common.request.DescribeFounding.Founder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

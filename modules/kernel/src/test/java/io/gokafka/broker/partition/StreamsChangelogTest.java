@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.storage.EntryRun;
 import io.gokafka.broker.fake.TransactionBatches;
 import io.gokafka.broker.partition.state.CompactedReplica;
+import io.gokafka.common.storage.EntryRun;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.gokafka.broker.tier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.record.ControlBatch;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.DescribeFounding;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.gokafka.launcher.local;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.FileErrors;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

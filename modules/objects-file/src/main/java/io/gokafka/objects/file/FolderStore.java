@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.gokafka.api.objects.ObjectStore;
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.gokafka.raft.replica;
 
-import io.gokafka.api.DeferredWakeUps;
+import io.gokafka.common.thread.DeferredWakeUps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.DeferredWakeUps;
+import io.gokafka.common.thread.DeferredWakeUps;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.gokafka.storage.file;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.gokafka.storage.file;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.DiscardedBytes;
+import io.gokafka.common.storage.DiscardedBytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.Settings;
+import io.gokafka.common.file.FileDescriptors;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.gokafka.storage.file;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.ReadBuffer;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.storage.ReadBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

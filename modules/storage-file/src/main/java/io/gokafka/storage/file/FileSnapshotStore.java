@@ -3,7 +3,7 @@ package io.gokafka.storage.file;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.SnapshotCodec;
+import io.gokafka.common.storage.SnapshotCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

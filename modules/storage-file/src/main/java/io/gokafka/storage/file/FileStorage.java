@@ -6,7 +6,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.OpenStores;
-import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.common.storage.SimpleReplicaStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

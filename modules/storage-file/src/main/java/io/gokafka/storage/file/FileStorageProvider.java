@@ -1,12 +1,12 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.gokafka.storage.file;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.VoteStore;
-import io.gokafka.api.storage.support.VoteCodec;
+import io.gokafka.common.storage.VoteCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.support.VoteCodec;
+import io.gokafka.common.storage.VoteCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.gokafka.storage.file;
 import io.gokafka.api.storage.EntryFilter;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.EntrySieve;
+import io.gokafka.common.storage.EntrySieve;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gokafka.storage.file;
 
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.SalvageListener;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.ValueSlips;
+import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.Racks;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.common.topic.Racks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

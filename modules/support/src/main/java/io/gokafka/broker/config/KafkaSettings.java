@@ -1,8 +1,8 @@
 package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

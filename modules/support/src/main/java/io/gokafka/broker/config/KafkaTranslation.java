@@ -2,11 +2,11 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.transport.AutoAddress;
 import io.gokafka.broker.config.KafkaListeners.Listener;
 import io.gokafka.broker.config.KafkaNames.Effect;
 import io.gokafka.broker.config.KafkaSettings.Setting;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.net.AutoAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.config.ValueSlips;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

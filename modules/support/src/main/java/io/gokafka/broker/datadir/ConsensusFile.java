@@ -1,8 +1,8 @@
 package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.config.ConsensusNames;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.ThisHost;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.datadir;
 
-import io.gokafka.api.config.FileErrors;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

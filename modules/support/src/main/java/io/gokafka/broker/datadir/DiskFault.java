@@ -1,8 +1,8 @@
 package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import java.io.IOException;
 import java.util.List;
 

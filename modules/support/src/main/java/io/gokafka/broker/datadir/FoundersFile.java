@@ -2,7 +2,7 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.request.DescribeFounding.Founder;
+import io.gokafka.common.request.DescribeFounding.Founder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.BrokerReport.DiskMark;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,10 @@
 package io.gokafka.broker.datadir;
 
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.clock.ClusterClock;
 import io.gokafka.broker.clock.Uptime;
 import io.gokafka.broker.clock.Uptime.Span;
+import io.gokafka.common.file.FileErrors;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

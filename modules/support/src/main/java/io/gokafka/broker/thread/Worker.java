@@ -1,6 +1,6 @@
 package io.gokafka.broker.thread;
 
-import io.gokafka.api.storage.Shortage;
+import io.gokafka.common.file.Shortage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;

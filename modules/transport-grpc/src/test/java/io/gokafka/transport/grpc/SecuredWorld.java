@@ -17,12 +17,12 @@ import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
-import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsContexts;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.common.tls.GuardedTls;
+import io.gokafka.common.tls.TlsContexts;
 import io.gokafka.tck.transport.ScriptedBroker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class SecuredWorld implements AutoCloseable, Logins, Rights {
         this.tls = tls;
         Security security = new Security(
                 SecurityMode.REQUIRED,
-                Optional.of(new Tls(tls, tls)),
+                Optional.of(new GuardedTls(tls, tls)),
                 Optional.of(this),
                 this,
                 Quotas.NONE,

@@ -18,7 +18,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Rights;
@@ -26,11 +25,12 @@ import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
-import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.AcceptedConnection;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.tls.GuardedTls;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +145,7 @@ class GuardedPortTest {
     void listenerWithTlsNamesTheGrpcAddressToACommand() throws Exception {
         Security security = new Security(
                 SecurityMode.REQUIRED,
-                Optional.of(new Tls(SSLContext.getDefault(), SSLContext.getDefault())),
+                Optional.of(new GuardedTls(SSLContext.getDefault(), SSLContext.getDefault())),
                 Optional.of(new ByName()),
                 new AllButNobody(),
                 Quotas.NONE,

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.Finding;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogConfig;
@@ -17,6 +16,7 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.VerifyListener;
+import io.gokafka.common.storage.EntryVerifier;
 import io.gokafka.fuzz.Bytes;
 import io.gokafka.fuzz.Fuzz;
 import io.gokafka.fuzz.Repairs;

@@ -2,10 +2,10 @@ package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.JoinCluster;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.runtime.SimulatedProcess;
 import io.gokafka.simulation.runtime.Story;

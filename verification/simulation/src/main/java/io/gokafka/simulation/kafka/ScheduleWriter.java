@@ -2,8 +2,8 @@ package io.gokafka.simulation.kafka;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.Record;
+import io.gokafka.common.topic.Murmur2;
 import io.gokafka.kit.schedule.ScheduleHistory;
 import io.gokafka.kit.schedule.ScheduleHistory.Answer;
 import io.gokafka.kit.schedule.ScheduleHistory.Change;

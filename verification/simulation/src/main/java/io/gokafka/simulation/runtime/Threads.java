@@ -1,6 +1,6 @@
 package io.gokafka.simulation.runtime;
 
-import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.simulation.loader.Replaces;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,7 @@ public final class Threads {
     }
 
     /** CPU work takes no simulated time, so the caller does it. */
-    @Replaces("io.gokafka.api.security.CpuThreads")
+    @Replaces("io.gokafka.common.thread.CpuThreads")
     public static <T> T call(CpuThreads threads, List<?> source, Supplier<T> work) {
         return work.get();
     }

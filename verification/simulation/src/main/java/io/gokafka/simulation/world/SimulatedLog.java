@@ -1,9 +1,9 @@
 package io.gokafka.simulation.world;
 
-import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.storage.ForwardingPartitionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -44,6 +44,7 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.fake.BuiltInRules;
+import io.gokafka.common.request.RequestTypes;
 import io.gokafka.tck.transport.TransportContract;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ class GuardedRequestsTest {
         Requests guarded = guarded(SecurityMode.REQUIRED);
         List<Request<?>> samples = TransportContract.sampleRequests();
         assertEquals(
-                Set.of(Request.class.getPermittedSubclasses()),
+                Set.copyOf(RequestTypes.ALL),
                 Stream.concat(samples.stream(), classic()).map(Object::getClass).collect(Collectors.toSet()));
         Stream.concat(samples.stream(), classic()).forEach(request -> {
             var _ = guarded.submit(request, ANN);

@@ -1,6 +1,5 @@
 package io.gokafka.cli.command.groups;
 
-import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
@@ -8,6 +7,7 @@ import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.cli.text.Table;
 import io.gokafka.common.text.TerminalText;
+import io.gokafka.common.topic.ConsumerLag;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.gokafka.cli.command.topics;
 
-import io.gokafka.api.Racks;
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
@@ -17,6 +16,7 @@ import io.gokafka.cli.command.tiering.TieringViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.common.text.TerminalText;
+import io.gokafka.common.topic.Racks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.gokafka.cli.command.topics;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.Racks;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
@@ -18,6 +17,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.topic.Racks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.gokafka.broker.transfer;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
-import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.request.ImportState;
 import java.util.Map;
 
 /**

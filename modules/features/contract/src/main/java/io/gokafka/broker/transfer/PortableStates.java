@@ -2,13 +2,13 @@ package io.gokafka.broker.transfer;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
-import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.request.ImportState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

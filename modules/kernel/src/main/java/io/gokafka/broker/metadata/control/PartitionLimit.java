@@ -1,7 +1,6 @@
 package io.gokafka.broker.metadata.control;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.security.ResourceType;
@@ -10,6 +9,7 @@ import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.limit.Use;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.decision.TopicDecisions;
+import io.gokafka.common.memory.MemoryAccount;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.gokafka.broker.metadata.decision;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
@@ -11,6 +10,7 @@ import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.SettingRules;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.common.memory.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.metadata.decision;
 
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
@@ -12,6 +11,7 @@ import io.gokafka.broker.metadata.ClusterSecret;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.JoinCluster;
 import java.util.List;
 
 /** Decides when the cluster's feature level rises, and which broker versions may join. */

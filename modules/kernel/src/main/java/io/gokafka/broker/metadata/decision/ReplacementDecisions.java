@@ -2,7 +2,6 @@ package io.gokafka.broker.metadata.decision;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
@@ -11,6 +10,7 @@ import io.gokafka.broker.metadata.ClusterRecord.DirectoryFenced;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.JoinCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.gokafka.broker.partition.read;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.broker.compaction.KeyedRecords;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.thread.CpuThreads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

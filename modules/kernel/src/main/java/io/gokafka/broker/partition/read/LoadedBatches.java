@@ -1,9 +1,9 @@
 package io.gokafka.broker.partition.read;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.memory.Reservation;
 import java.nio.ByteBuffer;
 
 /** Batches on the heap, with their memory reservation. Do not use a batch after {@link #close}. For one thread at a time. */

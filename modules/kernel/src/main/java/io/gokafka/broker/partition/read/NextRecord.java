@@ -4,8 +4,8 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.common.storage.EntryVerifier;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 

@@ -1,8 +1,8 @@
 package io.gokafka.broker.partition.read;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.util.List;

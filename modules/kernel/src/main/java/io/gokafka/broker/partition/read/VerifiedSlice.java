@@ -2,10 +2,10 @@ package io.gokafka.broker.partition.read;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
-import io.gokafka.api.storage.PlacedSlice;
+import io.gokafka.common.storage.EntryVerifier;
+import io.gokafka.common.storage.PlacedSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

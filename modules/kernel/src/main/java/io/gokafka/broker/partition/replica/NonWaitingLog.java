@@ -2,10 +2,10 @@ package io.gokafka.broker.partition.replica;
 
 import io.gokafka.api.storage.EntryFilter;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.common.storage.ForwardingPartitionLog;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package io.gokafka.broker.partition.state;
 
 import io.gokafka.api.storage.BegunSync;
-import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.common.storage.ForwardingPartitionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

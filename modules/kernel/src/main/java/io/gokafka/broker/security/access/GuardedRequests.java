@@ -1,8 +1,6 @@
 package io.gokafka.broker.security.access;
 
 import io.gokafka.api.request.BrokerProof;
-import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.InternalCall;
@@ -14,6 +12,8 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.common.request.ContactBroker;
+import io.gokafka.common.request.DescribeFounding;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.http.Json;
+import io.gokafka.common.file.FileErrors;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.FileInputStream;

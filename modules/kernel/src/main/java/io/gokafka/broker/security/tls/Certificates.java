@@ -3,9 +3,10 @@ package io.gokafka.broker.security.tls;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.tls.GuardedTls;
+import io.gokafka.common.tls.KeyFile;
 import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -90,7 +91,7 @@ public final class Certificates {
         ofBrokers = new WatchedFiles<>(files::ofBrokers, this::loadOfBrokers);
         forClients = new WatchedFiles<>(files::forClients, this::loadForClients);
         inUse = new AtomicReference<>(fromFiles());
-        tls = new Tls(
+        tls = new GuardedTls(
                 new CurrentContext(() -> current().clients(), engine -> checked(engine, CheckedEngine.Use.CLIENTS)),
                 new CurrentContext(() -> current().brokers(), engine -> checked(engine, useBetweenBrokers())));
         warnOfAuthorities();

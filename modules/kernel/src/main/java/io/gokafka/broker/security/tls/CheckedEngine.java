@@ -1,6 +1,6 @@
 package io.gokafka.broker.security.tls;
 
-import io.gokafka.api.tls.ForwardingEngine;
+import io.gokafka.common.tls.ForwardingEngine;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

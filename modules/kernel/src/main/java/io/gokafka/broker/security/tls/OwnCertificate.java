@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.tls;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.tls.KeyFile;
+import io.gokafka.common.tls.KeyFile;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;

@@ -2,11 +2,11 @@ package io.gokafka.broker.security.tls;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.tls.KeyFile;
 import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.TextFiles;
+import io.gokafka.common.tls.KeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

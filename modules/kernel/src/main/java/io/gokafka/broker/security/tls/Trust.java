@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.tls;
 
-import io.gokafka.api.tls.TlsContexts;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.tls.TlsContexts;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertPathBuilder;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.security.tls;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.tls.KeyFile;
+import io.gokafka.common.tls.KeyFile;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.Function;

@@ -2,7 +2,6 @@ package io.gokafka.broker.metadata.control;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.CreateTopic;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -15,6 +14,7 @@ import io.gokafka.broker.metadata.decision.ReassignmentDecisions;
 import io.gokafka.broker.metadata.decision.RemovalDecisions;
 import io.gokafka.broker.metadata.decision.TopicDecisions;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.JoinCluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

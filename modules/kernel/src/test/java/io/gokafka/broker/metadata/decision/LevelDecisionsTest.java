@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRemoved;
@@ -20,6 +19,7 @@ import io.gokafka.broker.metadata.ClusterRecordCodec;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.Records;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.JoinCluster;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

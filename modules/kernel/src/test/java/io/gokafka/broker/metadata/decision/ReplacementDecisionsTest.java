@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
@@ -21,6 +19,8 @@ import io.gokafka.broker.metadata.ClusterRecordCodec;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.Records;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.DescribeFounding.Founder;
+import io.gokafka.common.request.JoinCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

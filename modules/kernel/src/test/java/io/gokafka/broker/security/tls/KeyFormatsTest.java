@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.tls.KeyFile;
+import io.gokafka.common.tls.KeyFile;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;

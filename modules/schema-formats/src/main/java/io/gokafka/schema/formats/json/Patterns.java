@@ -2,7 +2,7 @@ package io.gokafka.schema.formats.json;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.gokafka.api.RegexSize;
+import io.gokafka.common.text.RegexSize;
 import java.util.Optional;
 
 /**

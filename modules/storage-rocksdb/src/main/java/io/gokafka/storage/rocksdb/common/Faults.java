@@ -1,8 +1,8 @@
 package io.gokafka.storage.rocksdb.common;
 
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import java.io.IOException;
 import java.util.List;
 import org.rocksdb.RocksDBException;

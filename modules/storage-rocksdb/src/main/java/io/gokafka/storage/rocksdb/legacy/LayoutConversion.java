@@ -1,15 +1,15 @@
 package io.gokafka.storage.rocksdb.legacy;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageProvider;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.FileErrors;
+import io.gokafka.common.file.PortableFiles;
+import io.gokafka.common.file.Shortage;
 import io.gokafka.storage.rocksdb.common.KeptLogs;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import io.gokafka.storage.rocksdb.shared.ImportedLogs;

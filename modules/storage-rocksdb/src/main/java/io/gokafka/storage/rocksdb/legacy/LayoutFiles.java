@@ -1,7 +1,7 @@
 package io.gokafka.storage.rocksdb.legacy;
 
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import io.gokafka.storage.rocksdb.shared.StorageDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

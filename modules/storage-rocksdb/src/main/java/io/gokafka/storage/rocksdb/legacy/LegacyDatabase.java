@@ -1,9 +1,9 @@
 package io.gokafka.storage.rocksdb.legacy;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.FileDescriptors;
 import io.gokafka.storage.rocksdb.common.Cursor;
 import io.gokafka.storage.rocksdb.common.Faults;
 import io.gokafka.storage.rocksdb.common.NativeCalls;

@@ -1,17 +1,17 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageFigures;
 import io.gokafka.api.storage.StorageScrub;
 import io.gokafka.api.storage.support.RollRule;
-import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.common.file.FileErrors;
+import io.gokafka.common.file.Shortage;
+import io.gokafka.common.storage.SimpleReplicaStore;
 import io.gokafka.storage.rocksdb.common.NativeCalls;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.IOException;

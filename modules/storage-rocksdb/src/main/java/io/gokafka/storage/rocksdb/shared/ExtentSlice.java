@@ -1,8 +1,8 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.ReadBuffer;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.storage.ReadBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

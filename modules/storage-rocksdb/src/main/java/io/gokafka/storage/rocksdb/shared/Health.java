@@ -1,8 +1,8 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

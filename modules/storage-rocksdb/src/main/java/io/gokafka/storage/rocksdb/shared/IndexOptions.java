@@ -1,6 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
-import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.common.file.FileDescriptors;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,7 @@ package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.VoteCodec;
+import io.gokafka.common.storage.VoteCodec;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryFilter;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
-import io.gokafka.api.storage.support.EntrySieve;
+import io.gokafka.common.storage.EntrySieve;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.VoteCodec;
+import io.gokafka.common.storage.VoteCodec;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 

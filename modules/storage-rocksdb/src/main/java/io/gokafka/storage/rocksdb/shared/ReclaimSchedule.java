@@ -1,7 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.support.DiscardedBytes;
+import io.gokafka.common.storage.DiscardedBytes;
 import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -1,7 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.storage.support.VoteCodec;
+import io.gokafka.common.storage.VoteCodec;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

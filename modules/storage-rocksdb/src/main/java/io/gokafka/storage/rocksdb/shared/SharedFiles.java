@@ -1,7 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.common.file.FileDescriptors;
 import io.gokafka.storage.rocksdb.common.Faults;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.EOFException;

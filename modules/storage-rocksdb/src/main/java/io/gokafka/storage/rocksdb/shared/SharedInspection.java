@@ -1,7 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
-import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Finding;
 import io.gokafka.api.storage.LogInspection;
@@ -9,6 +8,7 @@ import io.gokafka.api.storage.SalvageListener;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.VerifyListener;
+import io.gokafka.common.file.FileErrors;
 import io.gokafka.storage.rocksdb.common.KeptLogs;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.IOException;

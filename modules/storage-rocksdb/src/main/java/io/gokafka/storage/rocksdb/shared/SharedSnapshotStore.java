@@ -3,7 +3,7 @@ package io.gokafka.storage.rocksdb.shared;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
-import io.gokafka.api.storage.support.SnapshotCodec;
+import io.gokafka.common.storage.SnapshotCodec;
 import java.util.Optional;
 
 /** A replica's snapshot, as a frame of the shared log. */

@@ -1,7 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.support.DiscardedBytes;
+import io.gokafka.common.storage.DiscardedBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

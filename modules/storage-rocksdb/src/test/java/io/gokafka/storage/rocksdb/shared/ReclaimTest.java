@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageFigures;
+import io.gokafka.common.storage.EntryVerifier;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import io.gokafka.tck.storage.Batches;
 import java.io.IOException;

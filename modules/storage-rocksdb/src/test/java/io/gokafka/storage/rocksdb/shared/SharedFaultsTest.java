@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.common.file.Shortage;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gokafka.api.storage.support.PortableFiles;
+import io.gokafka.common.file.PortableFiles;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
-import io.gokafka.api.security.Tls;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.tls.GuardedTls;
+import io.gokafka.common.tls.TlsContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class SelfSigned {
     static Security security(SecurityMode mode) {
         return new Security(
                 mode,
-                Optional.of(new Tls(CONTEXT, CONTEXT)),
+                Optional.of(new GuardedTls(CONTEXT, CONTEXT)),
                 Optional.empty(),
                 Rights.ALL,
                 Quotas.NONE,

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.TermStart;
+import io.gokafka.common.storage.EntryRun;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

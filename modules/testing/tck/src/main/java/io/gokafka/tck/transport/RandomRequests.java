@@ -13,6 +13,7 @@ import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.request.RequestTypes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -92,12 +93,7 @@ public final class RandomRequests {
 
     /** A response to a kind of request. */
     public Response answer(Class<?> kind) {
-        Type request = Stream.of(kind.getGenericInterfaces())
-                .filter(type -> type instanceof ParameterizedType generic
-                        && generic.getRawType().equals(Request.class))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(kind.getName() + " is not a kind of request"));
-        return (Response) value(((ParameterizedType) request).getActualTypeArguments()[0]);
+        return (Response) value(RequestTypes.responseOf(kind));
     }
 
     private Object value(Type type) {

@@ -15,9 +15,9 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.common.request.RequestTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ final class Samples {
         Set<Class<?>> done = new HashSet<>(Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class));
         written.forEach(sample -> done.add(sample.request().getClass()));
         RandomRequests random = RandomRequests.withEveryFieldSet(1);
-        return Arrays.stream(Request.class.getPermittedSubclasses())
+        return RequestTypes.ALL.stream()
                 .filter(kind -> !done.contains(kind))
                 .map(kind -> new Sample(random.request(kind), random.answer(kind)))
                 .toList();

@@ -22,6 +22,7 @@ import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.api.transport.TransportProvider;
+import io.gokafka.common.request.RequestTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,7 +72,7 @@ public abstract class TransportContract {
      * The kinds of request that the transport carries, which is usually all of them. It must reject the others with {@code UNSUPPORTED}.
      */
     protected Set<Class<?>> carried() {
-        return Set.of(Request.class.getPermittedSubclasses());
+        return Set.copyOf(RequestTypes.ALL);
     }
 
     /** Requests of every kind, for testing properties that must hold for all of them. */

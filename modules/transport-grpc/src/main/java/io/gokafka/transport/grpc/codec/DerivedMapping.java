@@ -3,11 +3,11 @@ package io.gokafka.transport.grpc.codec;
 import com.google.protobuf.Message;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
+import io.gokafka.common.request.RequestTypes;
 import io.gokafka.transport.grpc.codec.derive.Conversion;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Objects;
@@ -80,7 +80,7 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
         if (known == null) {
             known = new Conversions(
                     derive(type, method.getRequestMarshaller()),
-                    derive(responseType(), method.getResponseMarshaller()));
+                    derive(RequestTypes.responseOf(type), method.getResponseMarshaller()));
             derived = known;
         }
         return known;
@@ -89,15 +89,5 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
     private static Conversion derive(Type record, Marshaller<? extends Message> marshaller) {
         Message prototype = ((PrototypeMarshaller<? extends Message>) marshaller).getMessagePrototype();
         return MappingRules.DERIVATION.message(record, Objects.requireNonNull(prototype));
-    }
-
-    private Type responseType() {
-        for (Type implemented : type.getGenericInterfaces()) {
-            if (implemented instanceof ParameterizedType request
-                    && request.getRawType().equals(Request.class)) {
-                return request.getActualTypeArguments()[0];
-            }
-        }
-        throw new IllegalStateException(type.getName() + " does not implement Request directly");
     }
 }

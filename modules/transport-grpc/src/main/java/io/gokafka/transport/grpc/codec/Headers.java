@@ -4,7 +4,7 @@ import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.port.PortLimits;
 import io.grpc.Metadata;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

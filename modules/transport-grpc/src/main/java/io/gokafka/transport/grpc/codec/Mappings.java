@@ -8,6 +8,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.common.request.RequestTypes;
 import io.gokafka.transport.grpc.proto.BackupsGrpc;
 import io.gokafka.transport.grpc.proto.BalanceGrpc;
 import io.gokafka.transport.grpc.proto.ClusterGrpc;
@@ -90,7 +91,7 @@ public final class Mappings {
             mappings.put(mapping.type(), mapping);
         }
         Map<String, MethodDescriptor<?, ?>> rpcs = rpcsByName();
-        for (Class<?> type : Request.class.getPermittedSubclasses()) {
+        for (Class<?> type : RequestTypes.ALL) {
             if (!mappings.containsKey(type) && !WITHOUT_RPC.contains(type)) {
                 mappings.put(type, derived(type, rpcs));
             }

@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.PortGuard;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortGuard;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.nio.NioServerSocketChannel;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.port.Admission;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,6 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.Reservation;
+import io.gokafka.common.memory.Reservation;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;

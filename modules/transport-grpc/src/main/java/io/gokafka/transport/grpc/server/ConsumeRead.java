@@ -1,9 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.MemoryBudget;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.memory.Reservation;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;

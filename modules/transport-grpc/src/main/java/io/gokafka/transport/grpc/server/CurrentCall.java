@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.Failure;
-import io.gokafka.api.security.Admission;
+import io.gokafka.common.port.Admission;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -1,14 +1,14 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.AcceptedConnection;
-import io.gokafka.api.transport.AutoAddress;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.common.file.FileDescriptors;
+import io.gokafka.common.net.AutoAddress;
+import io.gokafka.common.port.ThrottledRequests;
 import io.gokafka.common.time.Deadline;
 import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.grpc.Server;

@@ -1,9 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;

@@ -1,9 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.port.Admission;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;

@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 
 /**
  * The limits shared by all calls on a listener.

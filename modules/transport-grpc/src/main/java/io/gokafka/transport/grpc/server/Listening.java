@@ -1,13 +1,13 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.HeapScale;
-import io.gokafka.api.security.PortGuard;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.transport.Localhost;
 import io.gokafka.api.transport.TransportException;
+import io.gokafka.common.file.FileDescriptors;
+import io.gokafka.common.net.Localhost;
+import io.gokafka.common.port.PortGuard;
+import io.gokafka.common.port.PortLimits;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;

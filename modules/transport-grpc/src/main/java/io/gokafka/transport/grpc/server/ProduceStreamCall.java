@@ -1,12 +1,12 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.MemoryBudget;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.memory.Reservation;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Mappings;
 import io.gokafka.transport.grpc.codec.ProduceMapping;

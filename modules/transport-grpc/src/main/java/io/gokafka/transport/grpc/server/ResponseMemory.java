@@ -1,9 +1,9 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.MemoryBudget;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.memory.Reservation;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**

@@ -1,6 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.common.memory.MemoryBudget;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.ServerTransportFilter;

@@ -1,14 +1,14 @@
 package io.gokafka.transport.grpc.server;
 
 import com.google.protobuf.Message;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
-import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.memory.Reservation;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Mapping;
 import io.grpc.Context;

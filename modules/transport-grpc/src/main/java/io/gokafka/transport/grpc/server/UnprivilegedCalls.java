@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
+import io.gokafka.common.port.Admission;
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.ServerCall;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.Feature;
-import io.gokafka.api.request.JoinCluster;
+import io.gokafka.common.request.JoinCluster;
 import io.gokafka.transport.grpc.proto.ClusterGrpc;
 import java.time.Duration;
 import java.util.List;

@@ -33,6 +33,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.common.request.RequestTypes;
 import io.gokafka.tck.transport.RandomRequests;
 import io.gokafka.transport.grpc.proto.CommitOffsetsRequest;
 import io.gokafka.transport.grpc.proto.DeleteRecordsRequest;
@@ -65,7 +66,7 @@ import org.junit.jupiter.api.TestFactory;
 final class MappingsTest {
     @Test
     void everyRequestHasAMappingExceptThoseOfTheClassicGroupProtocol() {
-        Set<Class<?>> unmapped = new HashSet<>(List.of(Request.class.getPermittedSubclasses()));
+        Set<Class<?>> unmapped = new HashSet<>(RequestTypes.ALL);
         Mappings.ALL.forEach(mapping -> unmapped.remove(mapping.type()));
         assertEquals(Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class), unmapped);
     }

@@ -2,7 +2,7 @@ package io.gokafka.transport.kafka.api;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.transport.AutoAddress;
+import io.gokafka.common.net.AutoAddress;
 import java.util.Optional;
 
 /**

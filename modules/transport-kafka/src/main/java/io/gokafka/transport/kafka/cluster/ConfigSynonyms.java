@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka.cluster;
 
-import io.gokafka.api.config.TopicSynonyms;
 import io.gokafka.api.request.DescribeConfig.Entry;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Source;
+import io.gokafka.common.topic.TopicSynonyms;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

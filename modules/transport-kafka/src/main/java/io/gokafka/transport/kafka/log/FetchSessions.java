@@ -1,6 +1,6 @@
 package io.gokafka.transport.kafka.log;
 
-import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

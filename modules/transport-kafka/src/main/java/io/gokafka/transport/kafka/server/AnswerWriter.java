@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.common.thread.CpuThreads;
+import io.gokafka.common.thread.DeferredWakeUps;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.port.PortLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;

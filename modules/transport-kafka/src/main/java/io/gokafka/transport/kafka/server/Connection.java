@@ -1,10 +1,10 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.thread.DeferredWakeUps;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -1,12 +1,12 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Admission;
-import io.gokafka.api.security.PortGuard;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.common.file.FileDescriptors;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.PortGuard;
+import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.thread.CryptoThreads;
 import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

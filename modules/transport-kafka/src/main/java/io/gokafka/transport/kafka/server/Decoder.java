@@ -1,6 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.port.PortLimits;
 import io.gokafka.transport.kafka.api.Api;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;

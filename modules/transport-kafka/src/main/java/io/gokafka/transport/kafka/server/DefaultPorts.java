@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.transport.AutoAddress;
+import io.gokafka.common.net.AutoAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Cleanups;

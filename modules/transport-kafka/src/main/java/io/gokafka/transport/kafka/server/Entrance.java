@@ -1,10 +1,10 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.api.tls.TlsChannel;
+import io.gokafka.common.port.Admission;
+import io.gokafka.common.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Endpoint;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;

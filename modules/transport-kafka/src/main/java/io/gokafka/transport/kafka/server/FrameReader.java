@@ -1,6 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.security.PortLimits;
+import io.gokafka.common.port.PortLimits;
 import io.gokafka.transport.kafka.api.Api;
 import java.io.EOFException;
 import java.io.IOException;
@@ -63,7 +63,8 @@ final class FrameReader {
      *
      * @throws BadRequestException if the request is not acceptable
      */
-    @Nullable Frame next() throws IOException, InterruptedException {
+    @Nullable
+    Frame next() throws IOException, InterruptedException {
         return awaitNext() ? next(shared) : null;
     }
 
@@ -97,7 +98,8 @@ final class FrameReader {
     }
 
     /** Like {@link #next()}, but takes memory from the given budget. Call after {@link #awaitNext}. */
-    @Nullable Frame next(RequestMemory budget) throws IOException, InterruptedException {
+    @Nullable
+    Frame next(RequestMemory budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
@@ -108,7 +110,8 @@ final class FrameReader {
     }
 
     /** Like {@link #next}, but for an unauthenticated client. Takes no memory from the shared budget. */
-    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable
+    Frame nextBeforeLogin() throws IOException, InterruptedException {
         if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
             refuseLargeLogin();
         }
@@ -132,7 +135,8 @@ final class FrameReader {
     }
 
     /** The next authentication message, without its size prefix; null at the end of the stream. */
-    @Nullable ByteBuffer nextSmall() throws IOException {
+    @Nullable
+    ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }

@@ -1,14 +1,14 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.AcceptedConnection;
-import io.gokafka.api.transport.AutoAddress;
 import io.gokafka.api.transport.Transport;
+import io.gokafka.common.file.FileDescriptors;
+import io.gokafka.common.net.AutoAddress;
+import io.gokafka.common.port.PortLimits;
 import io.gokafka.transport.kafka.api.Endpoint;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

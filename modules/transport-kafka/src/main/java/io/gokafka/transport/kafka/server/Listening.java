@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.transport.Localhost;
 import io.gokafka.api.transport.TransportException;
+import io.gokafka.common.net.Localhost;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;

@@ -1,7 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.source.SourceSettings;
-import io.gokafka.api.tls.KeyFile;
-import io.gokafka.api.tls.TlsContexts;
+import io.gokafka.common.tls.KeyFile;
+import io.gokafka.common.tls.TlsContexts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.source.SourceException;
-import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.common.thread.CryptoThreads;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.gokafka.transport.kafka.transaction;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.gokafka.api.RegexSize;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListTransactions.Transaction;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.text.RegexSize;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.transaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;

@@ -6,6 +6,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
+import io.gokafka.common.storage.SnapshotCodec;
+import io.gokafka.common.storage.VoteCodec;
 import io.gokafka.fuzz.Fuzz;
 import java.nio.ByteBuffer;
 import java.util.List;

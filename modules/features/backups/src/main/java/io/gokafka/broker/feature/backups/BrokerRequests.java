@@ -1,20 +1,20 @@
 package io.gokafka.broker.feature.backups;
 
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ExportPartition;
-import io.gokafka.api.request.FindObject;
-import io.gokafka.api.request.ListTieredObjects;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.UploadLog;
 import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.identity.Claims;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.StateParts;
+import io.gokafka.common.request.DescribeRestoredLogs;
+import io.gokafka.common.request.ExportPartition;
+import io.gokafka.common.request.FindObject;
+import io.gokafka.common.request.ListTieredObjects;
+import io.gokafka.common.request.PinLogs;
+import io.gokafka.common.request.UploadLog;
 import java.time.Duration;
 
 /** Handles the requests that the metadata leader sends during a backup or restore. Thread-safe. */

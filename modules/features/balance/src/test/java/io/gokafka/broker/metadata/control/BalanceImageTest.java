@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.DescribeBalance.Mode;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.broker.feature.balance.metadata.BalanceImage;
 import io.gokafka.broker.feature.balance.metadata.BalanceRecord.PinsSet;
@@ -26,6 +25,7 @@ import io.gokafka.broker.metadata.decision.BulkMoveDecisions;
 import io.gokafka.broker.metadata.decision.ClusterDecisions;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.DescribeFounding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

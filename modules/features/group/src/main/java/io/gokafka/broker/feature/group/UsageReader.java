@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.group;
 
-import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeUsage;
@@ -11,6 +10,7 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.state.StateOperations;
+import io.gokafka.common.topic.ConsumerLag;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.schedule;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.ExportState;
@@ -28,6 +27,7 @@ import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.memory.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

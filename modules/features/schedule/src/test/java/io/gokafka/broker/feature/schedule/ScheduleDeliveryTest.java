@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
@@ -21,6 +20,7 @@ import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.partition.Partition;
+import io.gokafka.common.memory.MemoryAccount;
 import io.gokafka.tck.consensus.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;

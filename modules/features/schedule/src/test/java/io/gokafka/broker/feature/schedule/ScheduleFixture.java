@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
@@ -27,6 +26,7 @@ import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.read.StoredBatches;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.memory.MemoryAccount;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.record.Header;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -16,6 +15,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.common.topic.Murmur2;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.schema;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 

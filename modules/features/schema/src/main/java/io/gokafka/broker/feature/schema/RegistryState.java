@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.schema;
 
-import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RequestContext;
@@ -18,6 +17,7 @@ import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.common.request.ImportState;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.schema;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryAccount;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.partition.read.StoredBatches;
+import io.gokafka.common.memory.Reservation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

@@ -1,17 +1,17 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.CheckShareGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.Response;
 import io.gokafka.broker.coordinator.CoordinatorPartitioner;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.Kernel;
+import io.gokafka.common.request.CheckShareGroup;
+import io.gokafka.common.request.ResetShareStates;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
@@ -8,6 +7,7 @@ import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.broker.partition.write.AppendCheck;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

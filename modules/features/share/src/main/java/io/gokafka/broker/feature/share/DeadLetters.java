@@ -1,8 +1,6 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
@@ -12,6 +10,8 @@ import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.write.AppendCheck;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.memory.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.FilteredBatch;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RecordBatch;
@@ -11,6 +10,7 @@ import io.gokafka.broker.partition.read.Decompression;
 import io.gokafka.broker.partition.read.LoadedBatches;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.read.StoredBatches;
+import io.gokafka.common.memory.MemoryBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.OffsetGap;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.RequestException;
@@ -11,6 +10,7 @@ import io.gokafka.broker.feature.share.SharePartition.Moment;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.replica.HandoverGate;
+import io.gokafka.common.memory.Reservation;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareGroups;
+import io.gokafka.common.request.ListShareStates;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.broker.partition.read.LoadedBatches;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.read.StoredBatches;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 

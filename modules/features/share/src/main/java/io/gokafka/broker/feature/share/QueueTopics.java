@@ -1,13 +1,13 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.request.ListShareStates;
-import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.common.request.ListShareStates;
+import io.gokafka.common.request.OpenShareState;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,8 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.consensus.ReplicaGroup;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -13,6 +10,9 @@ import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.partition.Recoveries;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.request.DescribeLeaders;
+import io.gokafka.common.request.ListShareStates;
+import io.gokafka.common.request.ResetShareStates;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
+import io.gokafka.common.request.WriteShareStates.Write;
 import java.util.UUID;
 
 /** A record in {@code __share_group_state}. Each is a command that replay rechecks, so decisions need not wait for each other's commits. */

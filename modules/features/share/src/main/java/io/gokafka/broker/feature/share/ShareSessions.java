@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
@@ -8,6 +7,7 @@ import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.Holdings;
+import io.gokafka.common.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

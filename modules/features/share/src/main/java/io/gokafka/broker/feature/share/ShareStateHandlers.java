@@ -1,15 +1,15 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ListShareStates;
-import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState.Range;
-import io.gokafka.api.request.WriteShareStates;
-import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.common.request.ListShareStates;
+import io.gokafka.common.request.OpenShareState;
+import io.gokafka.common.request.ResetShareStates;
+import io.gokafka.common.request.WriteShareStates;
+import io.gokafka.common.request.WriteShareStates.Write;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

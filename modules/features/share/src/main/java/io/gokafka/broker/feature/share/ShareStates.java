@@ -2,14 +2,14 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.WriteShareStates.Outcome;
-import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.BudgetedState;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.request.WriteShareStates.Outcome;
+import io.gokafka.common.request.WriteShareStates.Write;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

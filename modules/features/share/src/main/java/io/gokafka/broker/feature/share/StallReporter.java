@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.common.request.ReportStalledPartitions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
-import io.gokafka.api.request.WriteShareStates.Outcome;
-import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.share.OffsetRanges.Span;
+import io.gokafka.common.request.WriteShareStates.Outcome;
+import io.gokafka.common.request.WriteShareStates.Write;
 import java.util.Comparator;
 import java.util.List;
 

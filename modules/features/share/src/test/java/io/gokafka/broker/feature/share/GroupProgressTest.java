@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.KeyWaits;
-import io.gokafka.api.request.MeasureQueues.Measure;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.common.request.MeasureQueues.Measure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

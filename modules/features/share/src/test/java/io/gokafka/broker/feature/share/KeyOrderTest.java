@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState.Range;
-import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.share.SharePartition.Moment;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.request.WriteShareStates.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

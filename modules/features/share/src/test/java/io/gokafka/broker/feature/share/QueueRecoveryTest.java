@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterShareOffsets;
-import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.request.WriteShareStates;
 import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.common.request.ListShareStates;
+import io.gokafka.common.request.WriteShareStates;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.gokafka.broker.feature.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.ShareState;
+import io.gokafka.common.request.DescribeLeaders;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,13 +1,13 @@
 package io.gokafka.broker.feature.tiering;
 
-import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.DescribeTiering;
-import io.gokafka.api.request.FindUnlistedObjects;
 import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.security.access.Caller;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.common.request.CheckTieringOff;
+import io.gokafka.common.request.FindUnlistedObjects;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,10 +1,8 @@
 package io.gokafka.broker.feature.tiering;
 
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.FindUnlistedObjects;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.broker.feature.tiering.store.BadObjectException;
@@ -17,6 +15,8 @@ import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.request.CheckTieringOff;
+import io.gokafka.common.request.FindUnlistedObjects;
 import java.time.Duration;
 
 /** Handles tiered storage requests. Thread-safe. */

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.TopicKeys;
@@ -24,6 +23,7 @@ import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

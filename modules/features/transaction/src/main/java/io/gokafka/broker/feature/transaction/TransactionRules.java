@@ -5,7 +5,6 @@ import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FindTransactionCoordinator;
-import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.WriteMarkers;
@@ -14,6 +13,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.security.access.Caller;
 import io.gokafka.broker.security.access.Changes;
 import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.common.request.HoldCommits;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.common.request.HoldCommits;
 import io.gokafka.tck.consensus.Await;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

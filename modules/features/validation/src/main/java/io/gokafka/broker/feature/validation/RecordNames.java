@@ -13,7 +13,7 @@ import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
-import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.thread.CpuThreads;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

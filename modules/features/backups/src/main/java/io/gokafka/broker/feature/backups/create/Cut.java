@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.common.request.PinLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.TieredObject;
-import io.gokafka.api.request.UploadLog;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.ListTieredObjects;
+import io.gokafka.common.request.UploadLog;
 import java.util.List;
 import java.util.UUID;
 

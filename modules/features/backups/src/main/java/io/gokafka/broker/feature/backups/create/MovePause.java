@@ -2,9 +2,9 @@ package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.PinLogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

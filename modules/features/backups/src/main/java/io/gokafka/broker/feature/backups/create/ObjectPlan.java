@@ -1,8 +1,8 @@
 package io.gokafka.broker.feature.backups.create;
 
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.broker.feature.backups.store.LogContent;
 import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.common.request.PinLogs;
 import java.util.List;
 
 /** Decides which of a log's stored objects a new backup builds on. Pure. */

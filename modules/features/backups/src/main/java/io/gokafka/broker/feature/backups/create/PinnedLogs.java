@@ -1,10 +1,7 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ListTieredObjects;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.UploadLog;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.LogContent;
@@ -15,6 +12,9 @@ import io.gokafka.broker.partition.LogPin;
 import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.ListTieredObjects;
+import io.gokafka.common.request.PinLogs;
+import io.gokafka.common.request.UploadLog;
 import io.gokafka.common.time.Deadline;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.record.RecordBatches;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.LogContent;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.PinLogs;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

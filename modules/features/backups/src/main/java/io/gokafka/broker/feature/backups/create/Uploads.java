@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.backups.store.Archives;
@@ -12,6 +11,7 @@ import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.ObjectTree;
 import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.PinLogs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

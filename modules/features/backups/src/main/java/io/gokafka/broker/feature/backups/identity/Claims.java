@@ -2,8 +2,8 @@ package io.gokafka.broker.feature.backups.identity;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStore;
-import io.gokafka.api.request.FindObject;
 import io.gokafka.broker.feature.backups.store.Archive;
+import io.gokafka.common.request.FindObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;

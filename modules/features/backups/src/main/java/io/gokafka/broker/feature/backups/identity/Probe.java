@@ -2,8 +2,8 @@ package io.gokafka.broker.feature.backups.identity;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.request.FindObject;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
+import io.gokafka.common.request.FindObject;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;

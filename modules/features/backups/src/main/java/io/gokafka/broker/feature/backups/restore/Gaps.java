@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.backups.restore;
 
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.backups.restore;
 
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.broker.feature.backups.create.BackupContext;
 import io.gokafka.broker.feature.backups.metadata.BackupsImage;
@@ -12,6 +11,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.state.CopyHistory;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.DeleteTopic;
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
@@ -16,6 +15,7 @@ import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.CancelRestore;
 import io.gokafka.api.request.DescribeBackups;
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
@@ -17,6 +16,7 @@ import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.UsedOffsets;
 import io.gokafka.broker.metadata.decision.DeletionGuards;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

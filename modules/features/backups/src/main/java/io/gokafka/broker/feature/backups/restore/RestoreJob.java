@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeBackups;
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
@@ -14,6 +13,7 @@ import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Manifest;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.backups.store;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.broker.extension.ObjectStores;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.LinkedHashMap;

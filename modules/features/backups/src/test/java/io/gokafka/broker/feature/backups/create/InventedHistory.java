@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStore;
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.feature.backups.store.LogContent;
@@ -14,6 +13,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.PinLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -3,9 +3,9 @@ package io.gokafka.broker.feature.backups.create;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.PinLogs;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.PinLogs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -2,9 +2,9 @@ package io.gokafka.broker.feature.backups.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.common.request.DescribeRestoredLogs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

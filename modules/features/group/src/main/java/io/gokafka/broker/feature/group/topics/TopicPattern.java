@@ -2,10 +2,10 @@ package io.gokafka.broker.feature.group.topics;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.gokafka.api.RegexSize;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.text.RegexSize;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;

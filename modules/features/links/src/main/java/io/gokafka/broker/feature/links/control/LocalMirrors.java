@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.request.CopyStatus;
-import io.gokafka.api.request.DescribeCopies;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.VerifyCopy;
@@ -14,6 +13,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.state.CopyHistory;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.request.DescribeCopies;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.SyncLinkSchemas;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.feature.contract.RegistryContent;
@@ -12,6 +11,7 @@ import io.gokafka.broker.feature.links.source.SourceExports;
 import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.common.request.SyncLinkSchemas;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

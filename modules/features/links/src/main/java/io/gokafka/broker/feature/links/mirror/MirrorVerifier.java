@@ -2,8 +2,6 @@ package io.gokafka.broker.feature.links.mirror;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Isolation;
@@ -18,6 +16,8 @@ import io.gokafka.broker.feature.links.metadata.LinkSource;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.read.LoadedBatches;
 import io.gokafka.broker.partition.read.StoredBatches;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

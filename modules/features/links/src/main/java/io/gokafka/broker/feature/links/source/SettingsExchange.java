@@ -1,16 +1,16 @@
 package io.gokafka.broker.feature.links.source;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.config.FileErrors;
-import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.ShareSourceSettings;
 import io.gokafka.api.source.SourceSettings;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.request.Kernel;
+import io.gokafka.common.file.FileErrors;
+import io.gokafka.common.request.AskForSourceSettings;
+import io.gokafka.common.request.ShareSourceSettings;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

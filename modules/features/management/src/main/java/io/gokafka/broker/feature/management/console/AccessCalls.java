@@ -12,7 +12,7 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
-import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.common.thread.CryptoThreads;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Comparator;

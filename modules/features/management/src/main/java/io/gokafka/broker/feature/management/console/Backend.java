@@ -3,11 +3,11 @@ package io.gokafka.broker.feature.management.console;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.broker.feature.management.stats.ClientConcerns;
 import io.gokafka.broker.feature.management.stats.StatsCollector;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.common.port.ThrottledRequests;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 

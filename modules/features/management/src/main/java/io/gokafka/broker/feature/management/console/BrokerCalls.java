@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeBalance;
@@ -20,6 +19,7 @@ import io.gokafka.broker.feature.management.stats.Denials;
 import io.gokafka.broker.feature.management.stats.History;
 import io.gokafka.broker.feature.management.stats.PartitionStats;
 import io.gokafka.broker.feature.management.stats.StatsGaps;
+import io.gokafka.common.topic.Racks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.ThrottledRequests;
+import io.gokafka.common.port.ThrottledRequests;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,5 @@
 package io.gokafka.broker.feature.management.console;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
@@ -11,6 +8,9 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.broker.partition.read.LoadedBatches;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.memory.Reservation;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.management.console;
 
-import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
@@ -16,6 +15,7 @@ import io.gokafka.broker.admin.GroupReset;
 import io.gokafka.broker.feature.management.stats.ClusterStats;
 import io.gokafka.broker.feature.management.stats.GroupLag;
 import io.gokafka.broker.feature.management.stats.StatsGaps;
+import io.gokafka.common.topic.ConsumerLag;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

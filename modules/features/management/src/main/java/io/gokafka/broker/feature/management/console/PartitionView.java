@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.Racks;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.feature.management.stats.PartitionStats;
+import io.gokafka.common.topic.Racks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

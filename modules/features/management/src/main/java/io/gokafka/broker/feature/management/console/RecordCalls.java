@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.management.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.record.Header;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
@@ -16,6 +15,7 @@ import io.gokafka.api.schema.WireFormat;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.search.DataFormat;
+import io.gokafka.common.topic.Murmur2;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;

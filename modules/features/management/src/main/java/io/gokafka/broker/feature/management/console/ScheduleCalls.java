@@ -2,12 +2,12 @@ package io.gokafka.broker.feature.management.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.SchedulePage;
 import io.gokafka.api.request.SchedulePage.Position;
+import io.gokafka.common.topic.Murmur2;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;

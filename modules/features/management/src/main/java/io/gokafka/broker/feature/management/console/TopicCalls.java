@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.OffsetGap;
-import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.ScheduledRecords;
@@ -25,6 +24,7 @@ import io.gokafka.broker.feature.management.stats.TopicStats;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicSetting;
+import io.gokafka.common.topic.Racks;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.broker.http.Exposition;
+import io.gokafka.common.memory.MemoryAccount;
 import java.util.List;
 
 /** Metrics for the heap budgets. */

@@ -15,6 +15,7 @@ import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.http.Exposition;
+import io.gokafka.common.request.RequestTypes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +51,7 @@ public final class Meters {
     public Meters(boolean isOn, TopicDirectory known) {
         this.isOn = isOn;
         this.known = known;
-        for (Class<?> kind : Request.class.getPermittedSubclasses()) {
+        for (Class<?> kind : RequestTypes.ALL) {
             requests.put(kind, new OfRequests(new Histogram(), new ConcurrentSkipListMap<>()));
         }
     }

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.management.metrics;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.Quantities;
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
@@ -21,6 +20,7 @@ import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.common.memory.MemoryAccount;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

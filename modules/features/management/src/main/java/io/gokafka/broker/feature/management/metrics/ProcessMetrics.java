@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
 
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.broker.http.Exposition;
+import io.gokafka.common.file.FileDescriptors;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;

@@ -2,13 +2,13 @@ package io.gokafka.broker.feature.management.stats;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.feature.management.incident.HealthText;
 import io.gokafka.broker.text.RecoveryAdvice;
 import io.gokafka.broker.text.TwoReplicas;
+import io.gokafka.common.topic.Racks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.management.stats;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.ConsumerLag;
 import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.GroupState;
+import io.gokafka.common.topic.ConsumerLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

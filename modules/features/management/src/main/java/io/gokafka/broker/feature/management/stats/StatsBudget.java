@@ -1,6 +1,6 @@
 package io.gokafka.broker.feature.management.stats;
 
-import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryAccount;
 
 /**
  * The heap budget for client statistics, in bytes. A broker's own groups have a separate budget, so that its metrics page does not lose

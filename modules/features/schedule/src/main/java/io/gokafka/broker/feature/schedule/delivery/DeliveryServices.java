@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.schedule.delivery;
 
-import io.gokafka.api.memory.MemoryBudget;
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.broker.feature.schedule.index.IndexBudget;
 import io.gokafka.broker.feature.schedule.index.PendingRecord;
 import io.gokafka.broker.feature.schedule.topic.Targets;
 import io.gokafka.broker.request.Kernel;
+import io.gokafka.common.memory.MemoryBudget;
+import io.gokafka.common.memory.Reservation;
 import java.util.List;
 import java.util.Optional;
 

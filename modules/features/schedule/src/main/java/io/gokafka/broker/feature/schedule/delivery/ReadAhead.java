@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.schedule.delivery;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.record.Record;
 import io.gokafka.broker.feature.schedule.index.PendingRecord;
 import io.gokafka.broker.feature.schedule.index.PendingRecords;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
+import io.gokafka.common.memory.Reservation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

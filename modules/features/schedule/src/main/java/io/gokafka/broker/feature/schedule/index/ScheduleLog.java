@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.schedule.index;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
@@ -11,6 +10,7 @@ import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.read.Decompression;
 import io.gokafka.broker.partition.read.LoadedBatches;
 import io.gokafka.broker.partition.read.StoredBatches;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.schedule.topic;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
@@ -9,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.topic.Murmur2;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.schedule.topic;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
@@ -10,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.write.AppendCheck;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.topic.Murmur2;
 import java.time.Duration;
 import java.util.Set;
 

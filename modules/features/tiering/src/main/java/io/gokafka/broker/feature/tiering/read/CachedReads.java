@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.tiering.read;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -17,6 +16,7 @@ import io.gokafka.broker.tier.AbortedRange;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.tier.TieredReads;
+import io.gokafka.common.memory.MemoryAccount;
 import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.nio.ByteBuffer;

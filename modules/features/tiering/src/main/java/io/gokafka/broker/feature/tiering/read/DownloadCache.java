@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.tiering.read;
 
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.tier.TieredReads;
+import io.gokafka.common.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.tiering.sweep;
 
-import io.gokafka.api.request.FindUnlistedObjects.Missing;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.tiering.store.ObjectRepair;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.FindUnlistedObjects.Missing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

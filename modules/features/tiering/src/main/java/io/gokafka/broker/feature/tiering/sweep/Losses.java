@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.tiering.sweep;
 
-import io.gokafka.api.request.FindUnlistedObjects.Missing;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.FindUnlistedObjects.Missing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

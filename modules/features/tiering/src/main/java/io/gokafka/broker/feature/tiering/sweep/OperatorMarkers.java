@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.tiering.sweep;
 
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.request.FindUnlistedObjects.Missing;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.FindUnlistedObjects.Missing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.tiering.sweep;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.FindUnlistedObjects;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.broker.feature.tiering.store.Problems;
@@ -13,6 +12,7 @@ import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.topic.Tiering;
+import io.gokafka.common.request.FindUnlistedObjects;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;

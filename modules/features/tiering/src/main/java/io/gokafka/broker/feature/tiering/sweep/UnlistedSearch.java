@@ -1,8 +1,6 @@
 package io.gokafka.broker.feature.tiering.sweep;
 
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.FindUnlistedObjects;
-import io.gokafka.api.request.FindUnlistedObjects.Missing;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.partition.PartitionTier;
@@ -10,6 +8,8 @@ import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.FindUnlistedObjects;
+import io.gokafka.common.request.FindUnlistedObjects.Missing;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

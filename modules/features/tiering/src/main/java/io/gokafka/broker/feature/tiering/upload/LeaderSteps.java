@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.tiering.upload;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStoreException;
-import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TieredObject;
@@ -18,6 +17,7 @@ import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.tier.TierChange;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.request.CheckTieringOff;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.tiering.upload;
 
-import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.tiering.store.BadObjectException;
 import io.gokafka.broker.feature.tiering.store.Footer;
@@ -10,6 +9,7 @@ import io.gokafka.broker.feature.tiering.store.Upload;
 import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.memory.Reservation;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.feature.tiering.upload;
 
-import io.gokafka.api.memory.MemoryAccount;
-import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
 import io.gokafka.broker.feature.tiering.store.Problems;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.common.memory.MemoryAccount;
+import io.gokafka.common.memory.MemoryBudget;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.tiering.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.TieredObject;
@@ -13,6 +12,7 @@ import io.gokafka.broker.feature.tiering.store.Problems;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.tier.TieredReads;
+import io.gokafka.common.memory.MemoryAccount;
 import io.gokafka.tck.consensus.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

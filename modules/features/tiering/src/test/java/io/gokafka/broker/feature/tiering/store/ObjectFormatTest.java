@@ -3,13 +3,13 @@ package io.gokafka.broker.feature.tiering.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.record.RecordBatchBuilder;
-import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.tier.AbortedRange;
 import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.DescribeLeaders;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

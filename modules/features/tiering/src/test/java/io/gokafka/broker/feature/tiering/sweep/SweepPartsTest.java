@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.FindUnlistedObjects.Missing;
 import io.gokafka.broker.feature.tiering.store.StoreMeter;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
+import io.gokafka.common.request.FindUnlistedObjects.Missing;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

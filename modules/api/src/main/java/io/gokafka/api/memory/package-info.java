@@ -1,8 +1,0 @@
-/**
- * Shared machinery: the account of a broker's heap, with the budgets from which the kernel, the features and the plugins take their
- * buffers.
- */
-@NullMarked
-package io.gokafka.api.memory;
-
-import org.jspecify.annotations.NullMarked;
