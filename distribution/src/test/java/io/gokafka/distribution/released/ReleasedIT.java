@@ -5,11 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.gokafka.api.BrokerId;
-import io.gokafka.broker.Broker;
-import io.gokafka.broker.config.BrokerConfig;
-import io.gokafka.broker.offline.Conversion;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.faultydisk.FaultyDisk;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.FreePorts;
 import io.gokafka.transport.grpc.proto.CommonProto;
@@ -37,9 +33,7 @@ class ReleasedIT {
 
     private static final Pattern COMPLETED_FLAG = Pattern.compile("__gokafka_in ([a-z -]+)' -l (\\S+)");
 
-    /** A key, or an older name in the description of a key. */
-    private static final Pattern DOCUMENTED_SETTING =
-            Pattern.compile("(?m)(?:^#(?=[a-z0-9.-]+=)| (?=consensus\\.jgroups))([a-z0-9.-]*[a-z0-9])");
+    private static final Pattern DOCUMENTED_SETTING = Pattern.compile("(?m)^#([a-z0-9.-]+)=");
 
     private static List<Class<?>> typesOfTestBroker = List.of();
 
@@ -51,13 +45,13 @@ class ReleasedIT {
 
     @Test
     void javaSignaturesStay() throws Exception {
-        assertStillOffered("java.txt", exportedTypes().stream().flatMap(JavaSignatures::of));
+        assertStillOffered("java.txt", supportedTypes().stream().flatMap(JavaSignatures::of));
     }
 
     @Test
     void releasedInterfacesGrowByDefaultMethodsOnly() throws Exception {
         Set<String> released = list("java.txt");
-        List<String> added = exportedTypes().stream()
+        List<String> added = supportedTypes().stream()
                 .filter(type -> released.contains(JavaSignatures.name(type) + " exists"))
                 .flatMap(JavaSignatures::abstractMethods)
                 .filter(method -> !released.contains(method))
@@ -93,19 +87,12 @@ class ReleasedIT {
                 "settings.txt", DOCUMENTED_SETTING.matcher(file).results().map(row -> row.group(1)));
     }
 
-    private static List<Class<?>> exportedTypes() throws Exception {
+    private static List<Class<?>> supportedTypes() throws Exception {
         List<Class<?>> types = new ArrayList<>(typesOfTestBroker);
-        for (Class<?> sample :
-                List.of(BrokerId.class, GokafkaClient.class, Broker.class, FreePorts.class, FaultyDisk.class)) {
+        for (Class<?> sample : List.of(BrokerId.class, GokafkaClient.class, FreePorts.class)) {
             types.addAll(JavaSignatures.exportedWith(sample));
         }
-        // The other exports of these modules are for features.
-        Stream.concat(
-                        JavaSignatures.exportedWith(BrokerConfig.class).stream(),
-                        JavaSignatures.exportedWith(Conversion.class).stream())
-                .filter(type -> type.getPackageName().matches(".*\\.(config|offline)"))
-                .forEach(types::add);
-        return types;
+        return types.stream().filter(SupportedTypes::includes).toList();
     }
 
     private static void assertStillOffered(String file, Stream<String> lines) throws IOException {

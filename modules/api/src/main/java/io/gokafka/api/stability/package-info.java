@@ -1,4 +1,4 @@
-/** Marks for the types that a program or a plugin should not rely on. A type of this module without a mark stays as it was released. */
+/** Annotations for the types that programs and plugins should not rely on. */
 @NullMarked
 package io.gokafka.api.stability;
 
