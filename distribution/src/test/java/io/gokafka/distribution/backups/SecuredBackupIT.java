@@ -77,7 +77,7 @@ final class SecuredBackupIT {
                                     .map(DescribeBackupContent.Topic::name)
                                     .toList());
                     assertEquals(
-                            List.of(new DescribeBackupContent.Group("own-readers", false, List.of())),
+                            List.of(new DescribeBackupContent.Group("own-readers", false, List.of(), Map.of())),
                             content.groups());
                 }
                 assertFalse((old.logs()

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -92,7 +93,7 @@ final class ScheduledMails {
     static List<ListSchedules.Result> states(TestCluster cluster) {
         try (GokafkaClient client = cluster.connect()) {
             return IntStream.range(0, PARTITIONS)
-                    .mapToObj(partition -> client.ask(new ListSchedules(TOPIC, partition, 1)))
+                    .mapToObj(partition -> client.ask(new ListSchedules(TOPIC, partition, 0, 0, 1, Optional.empty())))
                     .toList();
         }
     }

@@ -12,6 +12,7 @@ import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicDeletionDisabledException;
@@ -37,7 +38,9 @@ record SampleSchedule(TestCluster cluster, String target) implements SamplePart 
             Await.until(
                     "one record waits",
                     Kafka.TIMEOUT,
-                    () -> client.ask(new ListSchedules(schedules(), 0, 1)).waiting() == 1);
+                    () -> client.ask(new ListSchedules(schedules(), 0, 0, 0, 1, Optional.empty()))
+                                    .waiting()
+                            == 1);
         }
         try (Admin admin = Kafka.of(cluster).admin()) {
             assertThrows(

@@ -36,14 +36,9 @@ public record BrokerInfo(
         endpoints = Map.copyOf(endpoints);
     }
 
-    /** Describes a broker without a rack. */
-    public BrokerInfo(BrokerId id, int number, Map<String, HostPort> endpoints, boolean alive, boolean leaving) {
-        this(id, number, endpoints, alive, leaving, Optional.empty());
-    }
-
     /** Describes a broker that is not leaving. */
     public BrokerInfo(BrokerId id, int number, Map<String, HostPort> endpoints, boolean alive) {
-        this(id, number, endpoints, alive, false);
+        this(id, number, endpoints, alive, false, Optional.empty());
     }
 
     /** The advertised address of a listener. */

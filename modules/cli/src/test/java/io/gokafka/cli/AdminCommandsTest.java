@@ -10,6 +10,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RemoveBroker;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AdminCommandsTest {
@@ -156,7 +157,7 @@ class AdminCommandsTest {
     @Test
     void brokerThatLeavesIsShownAndKeptOnDemand() {
         BrokerId node2 = new BrokerId("node2");
-        cluster.withBroker(new BrokerInfo(node2, 2, Map.of(), true, true))
+        cluster.withBroker(new BrokerInfo(node2, 2, Map.of(), true, true, Optional.empty()))
                 .answering(RemoveBroker.class, _ -> new RemoveBroker.Result());
 
         assertTrue(run("brokers", "list").contains("node2        2  yes    yes      observer"), run("brokers", "list"));

@@ -104,7 +104,7 @@ class BalanceCommandsTest {
             List<Metadata.Topic> topics = new ArrayList<>();
             if (request.allTopics()) {
                 Metadata.Partition partition = new Metadata.Partition(0, Optional.of(leaders.remove()), 1, both, both);
-                topics.add(new Metadata.Topic("orders", new UUID(0, 1), 2, Map.of(), List.of(partition)));
+                topics.add(new Metadata.Topic("orders", new UUID(0, 1), 2, Map.of(), List.of(partition), 0));
             }
             return new Metadata.Result("cluster", brokers, Optional.of(ONE), List.of(ONE), topics, Map.of());
         });

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class BlockedQueueTest {
     @Test
     void consumeWarnsWhenItEndsBeforeTheQueueIsEmpty() {
-        QueueFigures blocked = new QueueFigures("w", "jobs", 0, 0, 1, 5, 0, 0, 0, 0, -1);
+        QueueFigures blocked =
+                new QueueFigures("w", "jobs", 0, 0, 1, 5, 0, 0, 0, 0, -1, -1, -1, -1, false, Optional.empty());
         FakeCluster cluster = new FakeCluster()
                 .withTopic("jobs", 1)
                 .answering(

@@ -116,7 +116,8 @@ class CompleteOutputTest {
                         new UUID(1, 1),
                         1,
                         Map.of("remote.storage.enable", "true"),
-                        List.of(new Metadata.Partition(0, Optional.empty(), 1, replicas, List.of()))))
+                        List.of(new Metadata.Partition(0, Optional.empty(), 1, replicas, List.of())),
+                        0))
                 .answering(DescribeTiering.class, _ -> new DescribeTiering.Result(List.of(), List.of()));
 
         for (String command : List.of("topics describe cold", "tiering status")) {

@@ -28,6 +28,7 @@ import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.ListOffsets;
@@ -53,6 +54,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +87,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             made.add(new Metadata.Partition(i, Optional.of(ID), 1, List.of(ID), List.of(ID)));
             logs.put(new TopicPartition(name, i), new ArrayList<>());
         }
-        topics.put(name, new Metadata.Topic(name, new UUID(0, topics.size()), 1, Map.of(), made));
+        topics.put(name, new Metadata.Topic(name, new UUID(0, topics.size()), 1, Map.of(), made, 0));
         return this;
     }
 
@@ -205,7 +207,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             case ListGroups() -> groups();
             case DescribeGroup(String group) -> group(group);
             case DeleteGroup(String group) -> forget(group);
-            case FetchOffsets fetch -> new FetchOffsets.Result(offsets(fetch.group()));
+            case FetchOffsets fetch -> new FetchOffsets.Result(offsets(fetch.group()), Set.of());
             case CommitOffsets commit -> commit(commit);
             case DescribeBroker() ->
                 new DescribeBroker.Result(
@@ -216,7 +218,8 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
                         2,
                         1,
                         1_500_000,
-                        List.of(new Feature(Feature.LEVEL, 19, 20, 19)));
+                        List.of(new Feature(Feature.LEVEL, 19, 20, 19)),
+                        List.of());
             case DescribeLogs _ -> new DescribeLogs.Result("/data/logs", 4_000_000, 1_000_000, List.of());
             case DescribeConfig _ -> new DescribeConfig.Result(List.of());
             case CheckPrefixLimits _ -> new CheckPrefixLimits.Result(Optional.empty());
@@ -302,7 +305,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
 
     private ListGroups.Result groups() {
         return new ListGroups.Result(groups.keySet().stream()
-                .map(name -> new ListGroups.Group(name, GroupState.EMPTY, 0))
+                .map(name -> new ListGroups.Group(name, GroupState.EMPTY, 0, GroupType.CONSUMER, "consumer"))
                 .toList());
     }
 
@@ -310,7 +313,8 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
         if (!groups.containsKey(name)) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is no group '" + name + "'");
         }
-        return new DescribeGroup.Result(name, GroupState.EMPTY, 3, List.of());
+        return new DescribeGroup.Result(
+                name, GroupState.EMPTY, 3, List.of(), GroupType.CONSUMER, "consumer", "uniform");
     }
 
     private DeleteGroup.Result forget(String name) {
@@ -321,7 +325,7 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
 
     private CommitOffsets.Result commit(CommitOffsets request) {
         groups.computeIfAbsent(request.group(), name -> new HashMap<>()).putAll(request.offsets());
-        return new CommitOffsets.Result();
+        return new CommitOffsets.Result(Map.of());
     }
 
     private Metadata.Topic topic(String name) {

@@ -22,7 +22,7 @@ class FeatureLevelsTest {
         BrokerInfo node1 =
                 new BrokerInfo(new BrokerId("node1"), 1, Map.of("grpc", new HostPort("127.0.0.1", 9092)), true);
         List<Feature> features = List.of(new Feature(Feature.LEVEL, 0, 3, 2), new Feature("group.version", 1, 1, 1));
-        return new DescribeBroker.Result(node1, "2", List.of(), Duration.ZERO, 0, 0, 0, features);
+        return new DescribeBroker.Result(node1, "2", List.of(), Duration.ZERO, 0, 0, 0, features, List.of());
     }
 
     private String run(String... arguments) {

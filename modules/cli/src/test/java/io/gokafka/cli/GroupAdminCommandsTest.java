@@ -34,7 +34,7 @@ class GroupAdminCommandsTest {
         cluster.answering(
                 ListGroups.class,
                 _ -> new ListGroups.Result(List.of(
-                        new ListGroups.Group("new", GroupState.STABLE, 2),
+                        new ListGroups.Group("new", GroupState.STABLE, 2, GroupType.CONSUMER, "consumer"),
                         new ListGroups.Group(
                                 "old", GroupState.PREPARING_REBALANCE, 1, GroupType.CLASSIC, "consumer"))));
 
@@ -156,7 +156,8 @@ class GroupAdminCommandsTest {
     private void commits() {
         cluster.answering(
                 FetchOffsets.class,
-                _ -> new FetchOffsets.Result(Map.of(FIRST, CommittedOffset.of(5), SECOND, CommittedOffset.of(6))));
+                _ -> new FetchOffsets.Result(
+                        Map.of(FIRST, CommittedOffset.of(5), SECOND, CommittedOffset.of(6)), Set.of()));
     }
 
     private static DescribeGroup.Result classic(String protocolType, byte[] metadata, byte[] assignment) {

@@ -102,7 +102,7 @@ class JsonOutputTest extends StoppedBrokerFixture {
         Metadata.Partition partition = new Metadata.Partition(0, Optional.of(NODE1), 7, List.of(NODE1), List.of(NODE1));
         if (!isFull) {
             Metadata.Partition leaderless = new Metadata.Partition(0, Optional.empty(), 7, List.of(NODE1), List.of());
-            cluster.withTopic(new Metadata.Topic("offline", new UUID(1, 3), 1, Map.of(), List.of(leaderless)));
+            cluster.withTopic(new Metadata.Topic("offline", new UUID(1, 3), 1, Map.of(), List.of(leaderless), 0));
         }
         Map<String, String> configs = isFull ? Map.of("remote.storage.enable", "true") : Map.of();
         return cluster.withTopic(

@@ -163,7 +163,8 @@ class LinkCommandsTest {
 
         assertEquals(0, run("links alter old --exclude tmp* --rate 1MiB").code());
 
-        LinkScope scope = new LinkScope(List.of("orders"), List.of("tmp*"), List.of("*"), false, false, 0);
+        LinkScope scope =
+                new LinkScope(List.of("orders"), List.of("tmp*"), List.of("*"), false, false, 0, false, false);
         assertEquals(
                 List.of(new AlterLink("old", Optional.empty(), Optional.of(scope), OptionalLong.of(1 << 20))),
                 cluster.asked(AlterLink.class));
@@ -215,11 +216,11 @@ class LinkCommandsTest {
     private static DescribeLinks.Topic topic(String name, State state, String note, CopyStatus.State partition) {
         CopyStatus status = new CopyStatus(
                 new UUID(0, 1), 0, partition, 10, OptionalLong.of(12), false, 0, "", OptionalLong.empty());
-        return new DescribeLinks.Topic(name, state, 1, note, List.of(status));
+        return new DescribeLinks.Topic(name, state, 1, note, List.of(status), false);
     }
 
     private static DescribeLinks.Topic notCopied(String name) {
-        return new DescribeLinks.Topic(name, State.NOT_COPIED, 0, "it exists here", List.of());
+        return new DescribeLinks.Topic(name, State.NOT_COPIED, 0, "it exists here", List.of(), false);
     }
 
     private static DescribeLinks.Result link(DescribeLinks.Topic... topics) {
@@ -233,7 +234,8 @@ class LinkCommandsTest {
                 "c",
                 scope,
                 0,
-                List.of(topics))));
+                List.of(topics),
+                List.of())));
     }
 
     private Shell.Result run(String command) {

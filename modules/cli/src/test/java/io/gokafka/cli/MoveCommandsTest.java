@@ -122,7 +122,7 @@ class MoveCommandsTest {
     @Test
     void singleBrokerShowsTheReplicasThatExist() {
         Metadata.Partition only = new Metadata.Partition(0, Optional.of(NODE1), 1, List.of(NODE1), List.of(NODE1));
-        cluster.withTopic(new Metadata.Topic("orders", new UUID(0, 0), 3, Map.of(), List.of(only)));
+        cluster.withTopic(new Metadata.Topic("orders", new UUID(0, 0), 3, Map.of(), List.of(only), 0));
 
         assertTrue(run(0, "topics list").out().contains("1 (grows to 3 as brokers join)"));
         assertTrue(run(0, "topics describe orders").out().contains("factor:  1 (grows to 3 as brokers join)"));
@@ -153,7 +153,8 @@ class MoveCommandsTest {
                     new UUID(1, 1),
                     2,
                     Map.of(),
-                    List.of(new Metadata.Partition(0, Optional.of(NODE1), 1, both, both)));
+                    List.of(new Metadata.Partition(0, Optional.of(NODE1), 1, both, both)),
+                    0);
             cluster.withTopic(pair);
             return new CreateTopic.Result(pair);
         });

@@ -51,8 +51,8 @@ final class QueueCommandsTest {
     @Test
     void describeShowsTheFiguresAndADashForWhatIsUnknown() {
         shareGroup(
-                new QueueFigures("w", "jobs", 0, 10, 1, 7, 2, 3, 4, 1, -1),
-                new QueueFigures("w", "jobs", 1, 20, 1, -1, -1, 0, 0, 0, -1));
+                new QueueFigures("w", "jobs", 0, 10, 1, 7, 2, 3, 4, 1, -1, -1, -1, -1, false, Optional.empty()),
+                new QueueFigures("w", "jobs", 1, 20, 1, -1, -1, 0, 0, 0, -1, -1, -1, -1, false, Optional.empty()));
         String out = shell.run("groups", "describe", "w").out().replaceAll(" +", " ");
         assertTrue(out.contains("jobs 0 10 4 2 3 4 0s\njobs 1 20 - - 0 0 -\n"), out);
         assertTrue(out.contains("1 record pending"), out);
@@ -75,7 +75,7 @@ final class QueueCommandsTest {
 
     @Test
     void morePartitionsWarnOnlyForTheTopicOfAnOrderedQueue() {
-        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1));
+        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1, -1, -1, -1, false, Optional.empty()));
         var ordered = new DescribeConfig.Entry(
                 "share.ordering.mode",
                 Optional.of("key"),
@@ -103,7 +103,7 @@ final class QueueCommandsTest {
 
     @Test
     void resetMovesAShareGroupByItsOwnRequest() {
-        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1));
+        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1, -1, -1, -1, false, Optional.empty()));
         Shell.Result result = shell.run("groups", "reset", "w", "--topic", "jobs", "--to", "beginning");
         assertEquals(0, result.code(), result.err());
         assertEquals(List.of(new AlterShareOffsets("w", Map.of(JOBS, 0L))), cluster.asked(AlterShareOffsets.class));
@@ -124,7 +124,7 @@ final class QueueCommandsTest {
         assertEquals(List.of(new AlterShareOffsets("w", Map.of(JOBS, 0L))), cluster.asked(AlterShareOffsets.class));
         assertEquals(1, cluster.asked(ShareFetch.class).getFirst().maxRecords());
         assertEquals(
-                List.of(new Acknowledgement(0, 0, AcknowledgeType.REJECT)),
+                List.of(new Acknowledgement(0, 0, List.of(AcknowledgeType.REJECT))),
                 cluster.asked(ShareAcknowledge.class)
                         .getFirst()
                         .partitions()
@@ -154,7 +154,24 @@ final class QueueCommandsTest {
                     long inFlight = isAcquired.get() ? lag : 0;
                     isDue.set(inFlight > 0);
                     return new DescribeShareOffsets.Result(
-                            List.of(new QueueFigures("w", "jobs", 0, 0, 1, lag, inFlight, 0, 0, 0, -1)), Map.of());
+                            List.of(new QueueFigures(
+                                    "w",
+                                    "jobs",
+                                    0,
+                                    0,
+                                    1,
+                                    lag,
+                                    inFlight,
+                                    0,
+                                    0,
+                                    0,
+                                    -1,
+                                    -1,
+                                    -1,
+                                    -1,
+                                    false,
+                                    Optional.empty())),
+                            Map.of());
                 })
                 .answering(ShareAcknowledge.class, request -> {
                     isAccepted.compareAndSet(false, !request.partitions().isEmpty());

@@ -321,6 +321,7 @@ class ScheduleCommandsTest {
                 IntStream.range(0, 3)
                         .mapToObj(
                                 i -> new Metadata.Partition(i, Optional.of(replicas.getFirst()), 1, replicas, replicas))
-                        .toList());
+                        .toList(),
+                0);
     }
 }

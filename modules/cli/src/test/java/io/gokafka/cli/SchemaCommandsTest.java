@@ -286,6 +286,6 @@ class SchemaCommandsTest {
     }
 
     private static SchemaVersion version(String subject, int id) {
-        return new SchemaVersion(subject, 1, id, "AVRO", false, 0);
+        return new SchemaVersion(subject, 1, id, "AVRO", false, 0, Optional.empty());
     }
 }

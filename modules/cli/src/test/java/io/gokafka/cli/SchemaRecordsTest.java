@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,7 +182,7 @@ class SchemaRecordsTest {
         if (schema == null) {
             throw new RequestException(ErrorCode.UNKNOWN_SCHEMA, "no schema has this id");
         }
-        return new DescribeSchema.Result(id, schema, List.of(), List.of());
+        return new DescribeSchema.Result(id, schema, List.of(), List.of(), Optional.empty());
     }
 
     private static DescribeSchemaVersion.Result describe(DescribeSchemaVersion request) {
@@ -189,7 +190,7 @@ class SchemaRecordsTest {
             throw new RequestException(ErrorCode.UNKNOWN_SUBJECT, "no such subject");
         }
         return new DescribeSchemaVersion.Result(
-                new SchemaVersion("t-value", 1, 7, "AVRO", false, 0),
+                new SchemaVersion("t-value", 1, 7, "AVRO", false, 0, Optional.empty()),
                 describe(new DescribeSchema(7)).schema(),
                 List.of(),
                 List.of());

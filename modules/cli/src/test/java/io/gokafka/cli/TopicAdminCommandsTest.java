@@ -364,7 +364,7 @@ class TopicAdminCommandsTest {
                 DescribeProducers.class,
                 _ -> new DescribeProducers.Result(List.of(
                         new DescribeProducers.Producer(7, (short) 1, 41, 1_700_000_000_000L, 0, 17),
-                        new DescribeProducers.Producer(8, (short) 0, 3, -1))));
+                        new DescribeProducers.Producer(8, (short) 0, 3, -1, -1, -1))));
 
         assertEquals("""
                 PRODUCER ID  EPOCH  LAST SEQUENCE  LAST TIMESTAMP        TXN START OFFSET
@@ -398,7 +398,7 @@ class TopicAdminCommandsTest {
     }
 
     private static Metadata.Topic topic(Metadata.Partition... partitions) {
-        return new Metadata.Topic("moved", new UUID(1, 1), 2, Map.of(), List.of(partitions));
+        return new Metadata.Topic("moved", new UUID(1, 1), 2, Map.of(), List.of(partitions), 0);
     }
 
     private static Metadata.Partition partition(int number, BrokerId leader, BrokerId... replicas) {

@@ -29,9 +29,11 @@ class TransactionCommandsTest {
     void producersAreListedWithWhatTheyAreDoing() {
         cluster.answering(
                 ListTransactions.class,
-                _ -> new ListTransactions.Result(List.of(
-                        new ListTransactions.Transaction("b", 8, TransactionState.COMMITTED, -1),
-                        new ListTransactions.Transaction("a", 7, TransactionState.ONGOING, 0))));
+                _ -> new ListTransactions.Result(
+                        List.of(
+                                new ListTransactions.Transaction("b", 8, TransactionState.COMMITTED, -1),
+                                new ListTransactions.Transaction("a", 7, TransactionState.ONGOING, 0)),
+                        0));
 
         String expected = """
                 TRANSACTIONAL ID  PRODUCER ID  STATE      OPEN SINCE

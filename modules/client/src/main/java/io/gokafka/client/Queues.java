@@ -42,7 +42,7 @@ public final class Queues {
 
     /** The statistics of all share groups, sorted by group, topic and partition. Every reachable broker is asked. */
     public List<QueueFigures> figures() {
-        return caller.askAllBrokers(new DescribeQueues()).stream()
+        return caller.askAllBrokers(new DescribeQueues(0)).stream()
                 .flatMap(result -> result.partitions().stream())
                 .sorted(Comparator.comparing(QueueFigures::group)
                         .thenComparing(QueueFigures::topic)

@@ -80,11 +80,12 @@ final class ShareSessionTest {
         add(9, AcknowledgeType.RENEW);
         assertEquals(
                 List.of(
-                        new Acknowledgement(5, 6, AcknowledgeType.ACCEPT),
-                        new Acknowledgement(7, 7, AcknowledgeType.REJECT)),
+                        new Acknowledgement(5, 6, List.of(AcknowledgeType.ACCEPT)),
+                        new Acknowledgement(7, 7, List.of(AcknowledgeType.REJECT))),
                 ranges(session.acknowledge(0)));
         answer(Optional.empty());
-        assertEquals(List.of(new Acknowledgement(9, 9, AcknowledgeType.RENEW)), ranges(session.acknowledge(0)));
+        assertEquals(
+                List.of(new Acknowledgement(9, 9, List.of(AcknowledgeType.RENEW))), ranges(session.acknowledge(0)));
     }
 
     @Test

@@ -33,27 +33,4 @@ public record ConsensusContext(
     public ConsensusContext {
         peers = Map.copyOf(peers);
     }
-
-    /** Creates a context for a broker that cannot be fenced. */
-    public ConsensusContext(
-            String clusterId,
-            BrokerId self,
-            HostPort bindAddress,
-            Map<BrokerId, HostPort> peers,
-            Durability durability,
-            Settings settings,
-            Security security) {
-        this(clusterId, self, bindAddress, peers, durability, settings, security, Optional.empty());
-    }
-
-    /** Creates a context without security. */
-    public ConsensusContext(
-            String clusterId,
-            BrokerId self,
-            HostPort bindAddress,
-            Map<BrokerId, HostPort> peers,
-            Durability durability,
-            Settings settings) {
-        this(clusterId, self, bindAddress, peers, durability, settings, Security.OFF);
-    }
 }

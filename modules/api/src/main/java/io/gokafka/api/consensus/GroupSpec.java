@@ -30,10 +30,6 @@ public record GroupSpec(
         BooleanSupplier mayBeNew,
         LongSupplier lastTerm,
         boolean promptCommits) {
-    /** Creates a spec for a group that may be new, and whose followers learn of commits immediately. */
-    public GroupSpec(LogId id, List<BrokerId> initialVoters) {
-        this(id, initialVoters, () -> true, () -> 0, true);
-    }
 
     public GroupSpec {
         initialVoters = List.copyOf(initialVoters);

@@ -20,9 +20,4 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Acknowledg
     public Acknowledgement {
         types = List.copyOf(types);
     }
-
-    /** Acknowledges all offsets with the same type. */
-    public Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
-        this(firstOffset, lastOffset, List.of(type));
-    }
 }

@@ -17,11 +17,6 @@ public record CheckAccess(String user, String host, Right right, List<String> gr
         groups = List.copyOf(groups);
     }
 
-    /** Checks a user who belongs to no groups. */
-    public CheckAccess(String user, String host, Right right) {
-        this(user, host, right, List.of());
-    }
-
     @Override
     public Destination.AnyBroker destination() {
         return new Destination.AnyBroker();

@@ -43,32 +43,6 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
             List<String> differences,
             List<String> unchecked)
             implements Response {
-        /** Without a comparison of the brokers. */
-        public Result(
-                String sourceClusterId,
-                List<Topic> topics,
-                int groups,
-                int acls,
-                int quotas,
-                List<String> users,
-                List<String> notes,
-                List<String> obstacles,
-                int queues,
-                int schemas) {
-            this(
-                    sourceClusterId,
-                    topics,
-                    groups,
-                    acls,
-                    quotas,
-                    users,
-                    notes,
-                    obstacles,
-                    queues,
-                    schemas,
-                    List.of(),
-                    List.of());
-        }
 
         /** Without queues and schemas. */
         public Result(
@@ -80,7 +54,7 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
                 List<String> users,
                 List<String> notes,
                 List<String> obstacles) {
-            this(sourceClusterId, topics, groups, acls, quotas, users, notes, obstacles, 0, 0);
+            this(sourceClusterId, topics, groups, acls, quotas, users, notes, obstacles, 0, 0, List.of(), List.of());
         }
 
         public Result {

@@ -69,10 +69,5 @@ public record CommitOffsets(
         public Result {
             failures = Copies.of(failures);
         }
-
-        /** All offsets were committed. */
-        public Result() {
-            this(Map.of());
-        }
     }
 }

@@ -38,11 +38,6 @@ public record DescribeBackupContent(String backup, String store, int fromGroup)
             topics = List.copyOf(topics);
             offsets = Copies.of(offsets);
         }
-
-        /** A group without offsets. */
-        public Group(String name, boolean isQueue, List<String> topics) {
-            this(name, isQueue, topics, Map.of());
-        }
     }
 
     /**

@@ -43,31 +43,6 @@ public record DescribeBroker() implements Request<DescribeBroker.Result> {
             openPorts = List.copyOf(openPorts);
         }
 
-        /** One that tells of no open ports. */
-        public Result(
-                BrokerInfo info,
-                String version,
-                List<String> plugins,
-                Duration uptime,
-                int replicas,
-                int leaders,
-                long logBytes,
-                List<Feature> features) {
-            this(info, version, plugins, uptime, replicas, leaders, logBytes, features, List.of());
-        }
-
-        /** One that tells of no features. */
-        public Result(
-                BrokerInfo info,
-                String version,
-                List<String> plugins,
-                Duration uptime,
-                int replicas,
-                int leaders,
-                long logBytes) {
-            this(info, version, plugins, uptime, replicas, leaders, logBytes, List.of());
-        }
-
         /** Looks up a feature by name; empty if the broker does not support it. */
         public Optional<Feature> feature(String name) {
             return features.stream().filter(f -> f.name().equals(name)).findFirst();

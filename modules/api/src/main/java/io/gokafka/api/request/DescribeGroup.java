@@ -38,11 +38,6 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
         public Result {
             members = List.copyOf(members);
         }
-
-        /** A group with server-side assignment. */
-        public Result(String name, GroupState state, int epoch, List<Member> members) {
-            this(name, state, epoch, members, GroupType.CONSUMER, "consumer", "uniform");
-        }
     }
 
     /**
@@ -67,17 +62,6 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
         public Member {
             topics = List.copyOf(topics);
             assigned = List.copyOf(assigned);
-        }
-
-        /** A member without details. */
-        public Member(
-                String id,
-                String clientId,
-                String remote,
-                int epoch,
-                List<String> topics,
-                List<TopicPartition> assigned) {
-            this(id, clientId, remote, epoch, topics, assigned, Details.NONE);
         }
     }
 

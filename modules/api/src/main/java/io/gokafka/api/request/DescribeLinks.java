@@ -41,11 +41,6 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
             topics = List.copyOf(topics);
             notCopied = List.copyOf(notCopied);
         }
-
-        /** Without notes. */
-        public Link(LinkSummary summary, String sourceClusterId, LinkScope scope, long rateLimit, List<Topic> topics) {
-            this(summary, sourceClusterId, scope, rateLimit, topics, List.of());
-        }
     }
 
     /** The state of a link's topic. */
@@ -77,11 +72,6 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
             boolean needsOperator) {
         public Topic {
             partitions = List.copyOf(partitions);
-        }
-
-        /** Of a topic that needs no operator. */
-        public Topic(String name, State state, int partitionCount, String note, List<CopyStatus> partitions) {
-            this(name, state, partitionCount, note, partitions, false);
         }
 
         /** The sum of the partitions' lags; empty unless all are known. */

@@ -32,10 +32,5 @@ public record DescribeProducers(String topic, int partition) implements Request<
      * @param transactionStart the first offset of its open transaction; -1 if none is open
      */
     public record Producer(
-            long id, short epoch, int lastSequence, long lastTimestamp, int coordinatorTerm, long transactionStart) {
-        /** A producer without transactions. */
-        public Producer(long id, short epoch, int lastSequence, long lastTimestamp) {
-            this(id, epoch, lastSequence, lastTimestamp, -1, -1);
-        }
-    }
+            long id, short epoch, int lastSequence, long lastTimestamp, int coordinatorTerm, long transactionStart) {}
 }

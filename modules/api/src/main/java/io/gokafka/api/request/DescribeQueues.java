@@ -9,10 +9,6 @@ import java.util.List;
  *     priority
  */
 public record DescribeQueues(long maxBytes) implements Request<DescribeQueues.Result> {
-    /** Asks for all groups. */
-    public DescribeQueues() {
-        this(0);
-    }
 
     @Override
     public Destination.ChosenBroker destination() {
@@ -27,15 +23,6 @@ public record DescribeQueues(long maxBytes) implements Request<DescribeQueues.Re
      * @param lacksGroups whether groups may be missing because a coordinator was loading or busy
      */
     public record Result(List<QueueFigures> partitions, int omittedGroups, boolean lacksGroups) implements Response {
-        /** With the answers of all coordinators. */
-        public Result(List<QueueFigures> partitions, int omittedGroups) {
-            this(partitions, omittedGroups, false);
-        }
-
-        /** With all groups. */
-        public Result(List<QueueFigures> partitions) {
-            this(partitions, 0);
-        }
 
         public Result {
             partitions = List.copyOf(partitions);

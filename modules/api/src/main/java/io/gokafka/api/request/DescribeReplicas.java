@@ -34,16 +34,6 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
             ended = List.copyOf(ended);
             moves = List.copyOf(moves);
         }
-
-        /** One without moves. */
-        public Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended) {
-            this(version, missing, ended, List.of());
-        }
-
-        /** One without terms that have ended. */
-        public Result(long version, List<Missing> missing) {
-            this(version, missing, List.of());
-        }
     }
 
     /**

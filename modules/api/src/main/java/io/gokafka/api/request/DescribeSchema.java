@@ -68,12 +68,6 @@ public record DescribeSchema(int id, Detail detail, Optional<UUID> guid) impleme
             versions = List.copyOf(versions);
         }
 
-        /** A schema without a GUID. */
-        public Result(
-                int id, SchemaDefinition schema, List<SchemaDependency> dependencies, List<SchemaVersion> versions) {
-            this(id, schema, dependencies, versions, Optional.empty());
-        }
-
         /** A copy with different versions. */
         public Result withVersions(List<SchemaVersion> others) {
             return new Result(id, schema, dependencies, others, guid);

@@ -62,20 +62,6 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
                     .max();
         }
 
-        /** A status that says nothing of backups. */
-        public Result(
-                String clusterId,
-                List<Broker> brokers,
-                Counts counts,
-                DescribeUsage.Traffic rates,
-                List<Move> moves,
-                List<String> attention,
-                Optional<DescribeBalance.Result> balance,
-                List<LinkSummary> links,
-                List<QueueSummary> queues) {
-            this(clusterId, brokers, counts, rates, moves, attention, balance, links, queues, Optional.empty());
-        }
-
         /** A status that says nothing of queues. */
         public Result(
                 String clusterId,
@@ -86,19 +72,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
                 List<String> attention,
                 Optional<DescribeBalance.Result> balance,
                 List<LinkSummary> links) {
-            this(clusterId, brokers, counts, rates, moves, attention, balance, links, List.of());
-        }
-
-        /** A status that says nothing of links. */
-        public Result(
-                String clusterId,
-                List<Broker> brokers,
-                Counts counts,
-                DescribeUsage.Traffic rates,
-                List<Move> moves,
-                List<String> attention,
-                Optional<DescribeBalance.Result> balance) {
-            this(clusterId, brokers, counts, rates, moves, attention, balance, List.of());
+            this(clusterId, brokers, counts, rates, moves, attention, balance, links, List.of(), Optional.empty());
         }
 
         /** A status that says nothing of balance. */
@@ -109,7 +83,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
                 DescribeUsage.Traffic rates,
                 List<Move> moves,
                 List<String> attention) {
-            this(clusterId, brokers, counts, rates, moves, attention, Optional.empty());
+            this(clusterId, brokers, counts, rates, moves, attention, Optional.empty(), List.of());
         }
     }
 

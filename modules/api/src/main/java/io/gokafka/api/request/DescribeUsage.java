@@ -15,10 +15,6 @@ import java.util.Map;
  */
 @Internal
 public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage.Result> {
-    /** Asks for as many groups as the broker's own limit allows. */
-    public DescribeUsage() {
-        this(0);
-    }
 
     @Override
     public Destination.ChosenBroker destination() {
@@ -49,30 +45,6 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
             int omittedGroups,
             boolean lacksGroups)
             implements Response {
-        /** With the answers of all coordinators. */
-        public Result(
-                String version,
-                Duration uptime,
-                Disk disk,
-                List<String> warnings,
-                List<Log> logs,
-                Map<String, Traffic> traffic,
-                List<Group> groups,
-                int omittedGroups) {
-            this(version, uptime, disk, warnings, logs, traffic, groups, omittedGroups, false);
-        }
-
-        /** With all groups. */
-        public Result(
-                String version,
-                Duration uptime,
-                Disk disk,
-                List<String> warnings,
-                List<Log> logs,
-                Map<String, Traffic> traffic,
-                List<Group> groups) {
-            this(version, uptime, disk, warnings, logs, traffic, groups, 0);
-        }
 
         public Result {
             warnings = List.copyOf(warnings);

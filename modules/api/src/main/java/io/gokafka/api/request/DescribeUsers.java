@@ -35,11 +35,6 @@ public record DescribeUsers() implements Request<DescribeUsers.Result> {
             salts = Map.copyOf(salts);
         }
 
-        /** Without salts. */
-        public User(String name, Map<ScramMechanism, Integer> iterations, boolean isSuper) {
-            this(name, iterations, isSuper, Map.of());
-        }
-
         /**
          * Derives credentials from a password and this user's salts. They equal the stored ones if the password is correct; see {@link
          * AlterUser#set}. Hashing takes a few milliseconds.

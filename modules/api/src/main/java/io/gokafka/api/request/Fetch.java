@@ -121,28 +121,6 @@ public record Fetch(
             aborted = List.copyOf(aborted);
         }
 
-        /** Without the topic's ID. */
-        public PartitionResult(
-                String topic,
-                int partition,
-                Optional<Failure> failure,
-                long highWatermark,
-                long logStartOffset,
-                LogSlice records,
-                long lastStableOffset,
-                List<AbortedTransaction> aborted) {
-            this(
-                    topic,
-                    partition,
-                    failure,
-                    highWatermark,
-                    logStartOffset,
-                    records,
-                    lastStableOffset,
-                    aborted,
-                    Optional.empty());
-        }
-
         /** A result for a partition without open or aborted transactions. */
         public PartitionResult(
                 String topic,
@@ -151,7 +129,16 @@ public record Fetch(
                 long highWatermark,
                 long logStartOffset,
                 LogSlice records) {
-            this(topic, partition, failure, highWatermark, logStartOffset, records, highWatermark, List.of());
+            this(
+                    topic,
+                    partition,
+                    failure,
+                    highWatermark,
+                    logStartOffset,
+                    records,
+                    highWatermark,
+                    List.of(),
+                    Optional.empty());
         }
     }
 }

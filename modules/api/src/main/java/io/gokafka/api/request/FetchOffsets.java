@@ -17,15 +17,10 @@ import java.util.Set;
 public record FetchOffsets(
         String group, Optional<List<TopicPartition>> partitions, Optional<CommitOffsets.Member> member, boolean stable)
         implements Request<FetchOffsets.Result> {
-    /** Fetches the current offsets, regardless of open transactions. */
-    public FetchOffsets(
-            String group, Optional<List<TopicPartition>> partitions, Optional<CommitOffsets.Member> member) {
-        this(group, partitions, member, false);
-    }
 
     /** Fetches offsets without checking membership. */
     public FetchOffsets(String group, Optional<List<TopicPartition>> partitions) {
-        this(group, partitions, Optional.empty());
+        this(group, partitions, Optional.empty(), false);
     }
 
     @Override
@@ -44,11 +39,6 @@ public record FetchOffsets(
         public Result {
             offsets = Copies.of(offsets);
             unstable = Copies.of(unstable);
-        }
-
-        /** A result in which all offsets are stable. */
-        public Result(Map<TopicPartition, CommittedOffset> offsets) {
-            this(offsets, Set.of());
         }
     }
 }

@@ -27,19 +27,8 @@ public record LinkScope(
         groups = List.copyOf(groups);
     }
 
-    /** A scope that includes the source's schemas and overwrites nothing. */
-    public LinkScope(
-            List<String> topics,
-            List<String> excludedTopics,
-            List<String> groups,
-            boolean copiesAcls,
-            boolean copiesQuotas,
-            int replicationFactor) {
-        this(topics, excludedTopics, groups, copiesAcls, copiesQuotas, replicationFactor, false, false);
-    }
-
     /** A scope with these topics and all groups and schemas, but no ACLs or quotas. */
     public static LinkScope ofTopics(String... patterns) {
-        return new LinkScope(List.of(patterns), List.of(), List.of("*"), false, false, 0);
+        return new LinkScope(List.of(patterns), List.of(), List.of("*"), false, false, 0, false, false);
     }
 }

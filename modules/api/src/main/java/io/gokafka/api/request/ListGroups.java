@@ -25,10 +25,5 @@ public record ListGroups() implements Request<ListGroups.Result> {
      * @param type its group protocol
      * @param protocolType the members' protocol type, usually {@code consumer}; empty if it has never had a member
      */
-    public record Group(String name, GroupState state, int members, GroupType type, String protocolType) {
-        /** A group with server-side assignment. */
-        public Group(String name, GroupState state, int members) {
-            this(name, state, members, GroupType.CONSUMER, "consumer");
-        }
-    }
+    public record Group(String name, GroupState state, int members, GroupType type, String protocolType) {}
 }

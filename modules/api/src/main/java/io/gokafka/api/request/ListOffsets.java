@@ -14,14 +14,10 @@ import java.util.List;
  */
 public record ListOffsets(String topic, int partition, Query query, long term, Isolation isolation)
         implements Request<ListOffsets.Result> {
-    /** Searches all records, regardless of the outcome of their transactions. */
-    public ListOffsets(String topic, int partition, Query query, long term) {
-        this(topic, partition, query, term, Isolation.READ_UNCOMMITTED);
-    }
 
     /** Searches all records without checking the leader's term. */
     public ListOffsets(String topic, int partition, Query query) {
-        this(topic, partition, query, Fetch.ANY_TERM);
+        this(topic, partition, query, Fetch.ANY_TERM, Isolation.READ_UNCOMMITTED);
     }
 
     @Override
@@ -73,14 +69,9 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
             gaps = List.copyOf(gaps);
         }
 
-        /** A result without gaps. */
-        public Result(long offset, long timestamp, long term, boolean exact) {
-            this(offset, timestamp, term, exact, List.of());
-        }
-
         /** An exact result. */
         public Result(long offset, long timestamp, long term) {
-            this(offset, timestamp, term, true);
+            this(offset, timestamp, term, true, List.of());
         }
 
         /** An exact result without a term. */

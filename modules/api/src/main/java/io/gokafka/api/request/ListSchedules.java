@@ -23,11 +23,6 @@ public record ListSchedules(
     /** The maximum number of records in one response. */
     public static final int MAX_LIMIT = 10_000;
 
-    /** Requests the first page. */
-    public ListSchedules(String topic, int partition, int limit) {
-        this(topic, partition, 0, 0, limit, Optional.empty());
-    }
-
     /** Requests the page that follows a record. */
     public ListSchedules after(Schedule last) {
         return new ListSchedules(topic, partition, last.deliverAt(), last.offset() + 1, limit, key);

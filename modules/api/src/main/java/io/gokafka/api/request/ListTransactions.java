@@ -26,10 +26,6 @@ public record ListTransactions(boolean openOnly, long maxBytes) implements Reque
      * @param omitted how many producers did not fit; 0 for a client that may not describe the cluster
      */
     public record Result(List<Transaction> transactions, int omitted) implements Response {
-        /** With all producers. */
-        public Result(List<Transaction> transactions) {
-            this(transactions, 0);
-        }
 
         public Result {
             transactions = List.copyOf(transactions);

@@ -62,18 +62,6 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
             failuresById = Copies.of(failuresById);
         }
 
-        /** Of a cluster without a name. */
-        public Result(
-                String clusterId,
-                List<BrokerInfo> brokers,
-                Optional<BrokerId> metadataLeader,
-                List<BrokerId> metadataVoters,
-                List<Topic> topics,
-                Map<String, Failure> failures,
-                Map<UUID, Failure> failuresById) {
-            this(clusterId, brokers, metadataLeader, metadataVoters, topics, failures, failuresById, "");
-        }
-
         /** An answer to a question that has no IDs. */
         public Result(
                 String clusterId,
@@ -82,7 +70,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
                 List<BrokerId> metadataVoters,
                 List<Topic> topics,
                 Map<String, Failure> failures) {
-            this(clusterId, brokers, metadataLeader, metadataVoters, topics, failures, Map.of());
+            this(clusterId, brokers, metadataLeader, metadataVoters, topics, failures, Map.of(), "");
         }
 
         /** Looks up a broker by ID. */
@@ -112,12 +100,6 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
         public Topic {
             configs = Copies.of(configs);
             partitions = List.copyOf(partitions);
-        }
-
-        /** A topic whose partitions all have the same replication factor. */
-        public Topic(
-                String name, UUID id, int replicationFactor, Map<String, String> configs, List<Partition> partitions) {
-            this(name, id, replicationFactor, configs, partitions, 0);
         }
     }
 

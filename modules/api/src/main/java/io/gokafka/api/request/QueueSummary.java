@@ -34,27 +34,6 @@ public record QueueSummary(
         OptionalLong delayed,
         OptionalLong dropped,
         OptionalLong expired) {
-    /** With unknown numbers of delayed, dropped and expired records. */
-    public QueueSummary(
-            String group,
-            OptionalLong waiting,
-            OptionalLong inFlight,
-            OptionalLong retried,
-            OptionalLong dead,
-            OptionalLong deadPending,
-            OptionalLong oldestAgeSeconds) {
-        this(
-                group,
-                waiting,
-                inFlight,
-                retried,
-                dead,
-                deadPending,
-                oldestAgeSeconds,
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                OptionalLong.empty());
-    }
 
     /**
      * Totals one group's partitions.

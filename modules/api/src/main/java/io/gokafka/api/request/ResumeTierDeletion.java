@@ -16,10 +16,5 @@ public record ResumeTierDeletion() implements Request<ResumeTierDeletion.Result>
      * @param partitions the number of partitions in which it had been stopped
      * @param isStoreResumed whether it had been stopped for the whole store
      */
-    public record Result(int partitions, boolean isStoreResumed) implements Response {
-        /** For a deletion that had been stopped only in partitions. */
-        public Result(int partitions) {
-            this(partitions, false);
-        }
-    }
+    public record Result(int partitions, boolean isStoreResumed) implements Response {}
 }

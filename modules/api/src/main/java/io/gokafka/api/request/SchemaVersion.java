@@ -17,9 +17,4 @@ public record SchemaVersion(
         String subject, int version, int id, String type, boolean deleted, long registeredAt, Optional<UUID> guid) {
     /** In a request, stands for the highest version that is not deleted. */
     public static final int LATEST = -1;
-
-    /** A version without a GUID. */
-    public SchemaVersion(String subject, int version, int id, String type, boolean deleted, long registeredAt) {
-        this(subject, version, id, type, deleted, registeredAt, Optional.empty());
-    }
 }

@@ -15,10 +15,6 @@ import io.gokafka.api.record.RecordBatch;
  */
 public record EntryPosition(
         long index, long term, long baseOffset, long nextOffset, long maxTimestamp, int sizeInBytes, int entries) {
-    /** Creates the position of a single entry. */
-    public EntryPosition(long index, long term, long baseOffset, long nextOffset, long maxTimestamp, int sizeInBytes) {
-        this(index, term, baseOffset, nextOffset, maxTimestamp, sizeInBytes, 1);
-    }
 
     /** The last index that it takes. */
     public long lastIndex() {

@@ -21,20 +21,4 @@ public record TransportContext(
         int maxRequestBytes,
         TopicDirectory topics,
         Security security,
-        InstantSource clock) {
-    /** Creates a context that uses the system clock. */
-    public TransportContext(
-            Requests requests, Settings settings, int maxRequestBytes, TopicDirectory topics, Security security) {
-        this(requests, settings, maxRequestBytes, topics, security, InstantSource.system());
-    }
-
-    /** Creates a context without security. */
-    public TransportContext(Requests requests, Settings settings, int maxRequestBytes, TopicDirectory topics) {
-        this(requests, settings, maxRequestBytes, topics, Security.OFF);
-    }
-
-    /** Creates a context for a transport that does not look up topics. */
-    public TransportContext(Requests requests, Settings settings, int maxRequestBytes) {
-        this(requests, settings, maxRequestBytes, TopicDirectory.EMPTY);
-    }
-}
+        InstantSource clock) {}

@@ -174,7 +174,7 @@ final class FeaturesTest {
         assertServesRecords();
         commitOffset(1);
         assertEquals(200, http("/metrics").status());
-        assertMissing(new DescribeQueues());
+        assertMissing(new DescribeQueues(0));
     }
 
     @Test
@@ -187,7 +187,7 @@ final class FeaturesTest {
                                 "later", 1, 1, Map.of("cleanup.policy", "compact", "schedule.target", TOPIC), false))
                         .isPresent());
 
-        assertMissing(new ListSchedules("later", 0, 1));
+        assertMissing(new ListSchedules("later", 0, 0, 0, 1, Optional.empty()));
         Produce cancellation = new Produce(
                 "later",
                 0,
@@ -197,7 +197,9 @@ final class FeaturesTest {
         assertTrue(CoordinatorErrors.hasCode(Await.failure(submit(cancellation)), ErrorCode.UNSUPPORTED));
 
         start(BuiltInFeatures.all(), Map.of("schedule-delivery", "false"));
-        assertTrue(brokers.retry(new ListSchedules("later", 0, 1)).problem().contains("schedule-delivery=false"));
+        assertTrue(brokers.retry(new ListSchedules("later", 0, 0, 0, 1, Optional.empty()))
+                .problem()
+                .contains("schedule-delivery=false"));
     }
 
     @Test
@@ -339,7 +341,7 @@ final class FeaturesTest {
     }
 
     private long committedOffset() {
-        FetchOffsets.Result found = brokers.retry(new FetchOffsets(GROUP, Optional.empty(), Optional.empty()));
+        FetchOffsets.Result found = brokers.retry(new FetchOffsets(GROUP, Optional.empty(), Optional.empty(), false));
         return Objects.requireNonNull(found.offsets().get(PARTITION)).offset();
     }
 

@@ -272,7 +272,7 @@ final class RestoreLawsTest {
                         "worker",
                         epoch++,
                         List.of(new PartitionAcknowledgements(
-                                partition, List.of(new Acknowledgement(offset, offset, outcome))))));
+                                partition, List.of(new Acknowledgement(offset, offset, List.of(outcome)))))));
             }
         }
     }

@@ -40,7 +40,7 @@ final class MetadataPartsTest {
                     LINK,
                     "old",
                     new LinkSource("kafka", List.of(new HostPort("h", 1)), Map.of(), "c"),
-                    new LinkScope(List.of("*"), List.of(), List.of(), true, false, 3),
+                    new LinkScope(List.of("*"), List.of(), List.of(), true, false, 3, false, false),
                     false,
                     9),
             new LinkRecord.MarksChanged(LINK, "acls", List.of("m"), List.of()),

@@ -172,9 +172,10 @@ final class LevelGateTest {
     }
 
     private long offset() {
-        return Objects.requireNonNull(brokers.retry(new FetchOffsets("billing", Optional.empty(), Optional.empty()))
-                        .offsets()
-                        .get(ORDERS))
+        return Objects.requireNonNull(
+                        brokers.retry(new FetchOffsets("billing", Optional.empty(), Optional.empty(), false))
+                                .offsets()
+                                .get(ORDERS))
                 .offset();
     }
 

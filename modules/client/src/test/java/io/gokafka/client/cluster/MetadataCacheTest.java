@@ -20,7 +20,7 @@ class MetadataCacheTest {
 
     private static int maxBatchBytes(Map<String, String> configs) {
         MetadataCache cache = new MetadataCache("grpc");
-        Metadata.Topic topic = new Metadata.Topic("t", new UUID(0, 1), 1, configs, List.of());
+        Metadata.Topic topic = new Metadata.Topic("t", new UUID(0, 1), 1, configs, List.of(), 0);
         cache.merge(
                 new Metadata.Result("c", List.of(), Optional.empty(), List.of(), List.of(topic), Map.of()),
                 System.nanoTime());

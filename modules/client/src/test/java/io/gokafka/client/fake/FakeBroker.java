@@ -116,7 +116,8 @@ final class FakeBroker implements Requests {
             case CreateTopic create -> cluster.locked(() -> create(create));
             case DeleteTopic(String name, var _) -> cluster.locked(() -> delete(name));
             case DescribeBroker() ->
-                new DescribeBroker.Result(cluster.info(index), "1", List.of(), Duration.ZERO, 0, 0, 0);
+                new DescribeBroker.Result(
+                        cluster.info(index), "1", List.of(), Duration.ZERO, 0, 0, 0, List.of(), List.of());
             case FindCoordinator find -> cluster.locked(() -> cluster.groups.find(find));
             case GroupHeartbeat beat -> cluster.locked(() -> cluster.groups.heartbeat(index, beat));
             case CommitOffsets commit -> cluster.locked(() -> cluster.groups.commit(index, commit));
@@ -267,7 +268,8 @@ final class FakeBroker implements Requests {
                 partition.start(),
                 slice,
                 partition.stableEnd(),
-                isCommitted ? partition.aborted(wanted.offset()) : List.of());
+                isCommitted ? partition.aborted(wanted.offset()) : List.of(),
+                Optional.empty());
     }
 
     private static Fetch.PartitionResult failed(Fetch.Partition wanted, Failure why) {

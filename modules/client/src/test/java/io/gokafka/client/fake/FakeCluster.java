@@ -305,7 +305,7 @@ public final class FakeCluster implements ClientTransportProvider {
             partitions.add(
                     new Metadata.Partition(partitions.size(), Optional.of(leader), partition.term, replicas, replicas));
         }
-        return new Metadata.Topic(topic.name(), topic.id(), 1, Map.of(), partitions);
+        return new Metadata.Topic(topic.name(), topic.id(), 1, Map.of(), partitions, 0);
     }
 
     private List<BrokerId> ids() {

@@ -12,6 +12,7 @@ import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
@@ -131,7 +132,7 @@ public final class FakeGroups {
         });
         if (request.transaction().isPresent()) {
             cluster.transactions.commit(request, request.transaction().get());
-            return new CommitOffsets.Result();
+            return new CommitOffsets.Result(Map.of());
         }
         return store(group, request.offsets());
     }
@@ -172,13 +173,16 @@ public final class FakeGroups {
                                 .map(e -> new ListGroups.Group(
                                         e.getKey(),
                                         GroupState.STABLE,
-                                        e.getValue().members.size()))
+                                        e.getValue().members.size(),
+                                        GroupType.CONSUMER,
+                                        "consumer"))
                                 .toList());
     }
 
     DescribeGroup.Result describe(int broker, String name) {
         Group group = checked(broker, name);
-        return new DescribeGroup.Result(name, GroupState.STABLE, group.epoch, List.of());
+        return new DescribeGroup.Result(
+                name, GroupState.STABLE, group.epoch, List.of(), GroupType.CONSUMER, "consumer", "uniform");
     }
 
     DeleteOffsets.Result deleteOffsets(int broker, DeleteOffsets request) {

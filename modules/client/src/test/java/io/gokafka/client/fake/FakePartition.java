@@ -137,6 +137,8 @@ public final class FakePartition {
                         e.getKey(),
                         e.getValue().epoch(),
                         e.getValue().seen().getLast().lastSequence(),
+                        -1,
+                        -1,
                         -1))
                 .toList();
     }

@@ -31,11 +31,6 @@ public record ContactBroker(
         joinAddresses = List.copyOf(joinAddresses);
     }
 
-    /** Of a caller that does not name itself. */
-    public ContactBroker(String clusterId, BrokerId id, List<HostPort> joinAddresses) {
-        this(clusterId, id, joinAddresses, Optional.empty(), Optional.empty());
-    }
-
     @Override
     public Destination.ChosenBroker destination() {
         return new Destination.ChosenBroker();
@@ -52,11 +47,6 @@ public record ContactBroker(
             implements InternalResponse {
         public Result {
             fenced = List.copyOf(fenced);
-        }
-
-        /** One without a report. */
-        public Result(Optional<String> clusterId, List<UUID> fenced) {
-            this(clusterId, fenced, Optional.empty());
         }
     }
 }

@@ -60,38 +60,5 @@ public record DescribeFounding() implements InternalRequest<DescribeFounding.Res
             listed = List.copyOf(listed);
             founders = List.copyOf(founders);
         }
-
-        /** Of a broker that needs the consensus that it names. */
-        public Result(
-                Founder broker,
-                Optional<String> clusterId,
-                Optional<UUID> freeToken,
-                List<BrokerId> listed,
-                List<Founder> founders,
-                Optional<String> consensus,
-                Optional<String> defaultStorage) {
-            this(broker, clusterId, freeToken, listed, founders, consensus, defaultStorage, false);
-        }
-
-        /** Of a broker that does not name a default storage. */
-        public Result(
-                Founder broker,
-                Optional<String> clusterId,
-                Optional<UUID> freeToken,
-                List<BrokerId> listed,
-                List<Founder> founders,
-                Optional<String> consensus) {
-            this(broker, clusterId, freeToken, listed, founders, consensus, Optional.empty());
-        }
-
-        /** Of a broker that does not name its consensus. */
-        public Result(
-                Founder broker,
-                Optional<String> clusterId,
-                Optional<UUID> freeToken,
-                List<BrokerId> listed,
-                List<Founder> founders) {
-            this(broker, clusterId, freeToken, listed, founders, Optional.empty());
-        }
     }
 }

@@ -39,12 +39,7 @@ public record DescribeRestoredLogs(UUID restore) implements InternalRequest<Desc
             String problem,
             boolean needsOperator,
             int abortedTransactions,
-            Optional<Gap> gap) {
-        /** A partition without aborted transactions and without a gap. */
-        public Log(UUID topicId, int partition, long end, boolean isWhole, String problem, boolean needsOperator) {
-            this(topicId, partition, end, isWhole, problem, needsOperator, 0, Optional.empty());
-        }
-    }
+            Optional<Gap> gap) {}
 
     /**
      * Offsets whose objects are missing or damaged.

@@ -12,10 +12,6 @@ import io.gokafka.api.request.InternalResponse;
  * @param content the text that the object must have; empty for any content
  */
 public record FindObject(String store, String key, String content) implements InternalRequest<FindObject.Result> {
-    /** Looks for an object with any content. */
-    public FindObject(String store, String key) {
-        this(store, key, "");
-    }
 
     @Override
     public Destination.ChosenBroker destination() {

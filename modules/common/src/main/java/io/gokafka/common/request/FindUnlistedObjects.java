@@ -18,10 +18,6 @@ import java.util.UUID;
  */
 public record FindUnlistedObjects(UUID topicId, int partition, long storedObjects, boolean agrees, long storedDigest)
         implements InternalRequest<FindUnlistedObjects.Result> {
-    /** Without a digest. */
-    public FindUnlistedObjects(UUID topicId, int partition, long storedObjects, boolean agrees) {
-        this(topicId, partition, storedObjects, agrees, 0);
-    }
 
     @Override
     public Destination.ChosenBroker destination() {
@@ -49,10 +45,6 @@ public record FindUnlistedObjects(UUID topicId, int partition, long storedObject
      */
     public record Result(List<String> keys, boolean isRecovered, long logStartOffset, Optional<Missing> missing)
             implements InternalResponse {
-        /** Without a log start offset and missing objects. */
-        public Result(List<String> keys, boolean isRecovered) {
-            this(keys, isRecovered, 0, Optional.empty());
-        }
 
         public Result {
             keys = List.copyOf(keys);

@@ -38,32 +38,6 @@ public record JoinCluster(
         endpoints = Copies.of(endpoints);
     }
 
-    /** Of a broker that does not name its consensus. */
-    public JoinCluster(
-            BrokerId id,
-            UUID directory,
-            Map<String, HostPort> endpoints,
-            Optional<String> clusterId,
-            int featureLevel,
-            Optional<String> rack) {
-        this(id, directory, endpoints, clusterId, featureLevel, rack, Optional.empty());
-    }
-
-    /** Of a broker without a rack. */
-    public JoinCluster(
-            BrokerId id,
-            UUID directory,
-            Map<String, HostPort> endpoints,
-            Optional<String> clusterId,
-            int featureLevel) {
-        this(id, directory, endpoints, clusterId, featureLevel, Optional.empty());
-    }
-
-    /** Of a broker that knows no features. */
-    public JoinCluster(BrokerId id, UUID directory, Map<String, HostPort> endpoints, Optional<String> clusterId) {
-        this(id, directory, endpoints, clusterId, 0);
-    }
-
     @Override
     public Destination.AnyBroker destination() {
         return new Destination.AnyBroker();
@@ -89,11 +63,6 @@ public record JoinCluster(
         public Result {
             brokers = List.copyOf(brokers);
             metadataVoters = List.copyOf(metadataVoters);
-        }
-
-        /** Of a cluster that does not name its default storage. */
-        public Result(String clusterId, List<BrokerInfo> brokers, List<BrokerId> metadataVoters, long metadataIndex) {
-            this(clusterId, brokers, metadataVoters, metadataIndex, Optional.empty());
         }
     }
 }

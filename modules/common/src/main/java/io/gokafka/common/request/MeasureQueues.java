@@ -50,24 +50,7 @@ public record MeasureQueues(List<Queue> queues) implements InternalRequest<Measu
             long delayed,
             long dropped,
             long expired,
-            Optional<KeyWaits> keyWaits) {
-        /** Of an unordered queue. */
-        public Measure(
-                long logStartOffset,
-                long readableEnd,
-                long inFlight,
-                long oldestTimestamp,
-                long delayed,
-                long dropped,
-                long expired) {
-            this(logStartOffset, readableEnd, inFlight, oldestTimestamp, delayed, dropped, expired, Optional.empty());
-        }
-
-        /** With unknown numbers of delayed, dropped and expired records. */
-        public Measure(long logStartOffset, long readableEnd, long inFlight, long oldestTimestamp) {
-            this(logStartOffset, readableEnd, inFlight, oldestTimestamp, -1, -1, -1);
-        }
-    }
+            Optional<KeyWaits> keyWaits) {}
 
     /**
      * The statistics.

@@ -68,29 +68,7 @@ public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Intern
             long bytes,
             boolean continues,
             long tieredEnd,
-            long localStart) {
-        /** Of a log whose tiered records may all have left the disk. */
-        public Noted(
-                UUID topicId,
-                int partition,
-                long start,
-                long end,
-                long tombstonesBelow,
-                long bytes,
-                boolean continues,
-                long tieredEnd) {
-            this(
-                    topicId,
-                    partition,
-                    start,
-                    end,
-                    tombstonesBelow,
-                    bytes,
-                    continues,
-                    tieredEnd,
-                    Math.max(start, tieredEnd));
-        }
-    }
+            long localStart) {}
 
     /**
      * The step was performed on all logs.

@@ -37,11 +37,6 @@ public record WriteShareStates(List<Write> writes) implements InternalRequest<Wr
             long dead,
             long dropped,
             long expired) {
-        /** Without dropped or expired records. */
-        public Write(
-                ShareState.Key key, long epoch, long term, List<ShareState.Range> ranges, long retried, long dead) {
-            this(key, epoch, term, ranges, retried, dead, 0, 0);
-        }
 
         public Write {
             ranges = List.copyOf(ranges);

@@ -91,7 +91,10 @@ class ClusterFaultsTest {
             stores.add(store);
             groups.add(cluster.broker(id)
                     .consensus()
-                    .open(new GroupSpec(TestCluster.GROUP, TestCluster.ids(3)), store, new RecordingListener()));
+                    .open(
+                            new GroupSpec(TestCluster.GROUP, TestCluster.ids(3), () -> true, () -> 0, true),
+                            store,
+                            new RecordingListener()));
         }
         Await.until("a leader", () -> groups.stream().anyMatch(g -> g.status().isLeader()));
         ReplicaGroup leader =

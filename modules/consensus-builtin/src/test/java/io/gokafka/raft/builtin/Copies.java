@@ -194,7 +194,7 @@ final class Copies implements Timers {
                     .open(group.id, LogConfig.DEFAULT);
             ReplicaOptions options = new ReplicaOptions(
                     self,
-                    new GroupSpec(group.id, group.voters),
+                    new GroupSpec(group.id, group.voters, () -> true, () -> 0, true),
                     store,
                     listener,
                     Durability.SYNC,

@@ -128,13 +128,14 @@ final class Membership implements AutoCloseable {
                 endpoints,
                 Optional.of(identity.clusterId()),
                 FeatureLevel.NEWEST.number(),
-                rack);
+                rack,
+                Optional.empty());
         try {
             JoinCluster.Result joined = leader.applyRepeatable(
                     request,
                     () -> joinHere(request)
-                            .thenApply(index ->
-                                    new JoinCluster.Result(identity.clusterId(), List.of(), metadata.voters(), index)));
+                            .thenApply(index -> new JoinCluster.Result(
+                                    identity.clusterId(), List.of(), metadata.voters(), index, Optional.empty())));
             metadata.heardOf(joined.metadataIndex());
             if (metadata.await(
                     image -> metadata.isFreshSinceStart()

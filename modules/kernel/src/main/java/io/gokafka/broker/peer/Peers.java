@@ -6,6 +6,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
@@ -192,7 +193,12 @@ public final class Peers {
     public void confirmLeads(BrokerId broker, TopicPartition partition, long term) throws InterruptedException {
         var _ = ask(
                 broker,
-                new ListOffsets(partition.topic(), partition.partition(), new ListOffsets.Query.Latest(), term),
+                new ListOffsets(
+                        partition.topic(),
+                        partition.partition(),
+                        new ListOffsets.Query.Latest(),
+                        term,
+                        Isolation.READ_UNCOMMITTED),
                 ONE_TRY);
     }
 

@@ -28,6 +28,7 @@ import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.BrokerSettings;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
@@ -202,7 +203,7 @@ public final class BrokerWorld implements AutoCloseable {
         metadata = ClusterMetadata.create(
                 slices.storage(),
                 consensus,
-                new TopicDefaults(true, 1, 1, 2),
+                new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
                 TopicConfig.Retention.DEFAULT,
                 InstantSource.system());
         metadata.open(List.of(SELF), true);

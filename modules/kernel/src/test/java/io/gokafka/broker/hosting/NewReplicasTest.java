@@ -96,7 +96,7 @@ final class NewReplicasTest {
                 world.metadata,
                 world.hosted,
                 world.consensus,
-                (_, _, _) -> new DescribeReplicas.Result(1, List.of()))) {
+                (_, _, _) -> new DescribeReplicas.Result(1, List.of(), List.of(), List.of()))) {
             Await.result(world.metadata.change(
                     _ -> List.of(new ClusterRecord.ReplicasAssigned(topic().id(), 0, List.of(SELF, SLOW)))));
 

@@ -40,14 +40,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterEntryTest {
     private static final HostPort OWN_ADDRESS = new HostPort("127.0.0.1", 1);
     private static final Founder SELF = broker("a", OWN_ADDRESS);
-    private static final JoinCluster.Result JOINED = new JoinCluster.Result("living", List.of(), List.of(), 1);
+    private static final JoinCluster.Result JOINED =
+            new JoinCluster.Result("living", List.of(), List.of(), 1, Optional.empty());
 
     private final HostPort second = nobodyBut(OWN_ADDRESS);
     private final Founder other = broker("b", second);
     private final DescribeFounding.Result free = new DescribeFounding.Result(
-            other, Optional.empty(), Optional.of(UUID.randomUUID()), List.of(SELF.id(), other.id()), List.of());
-    private final DescribeFounding.Result member =
-            new DescribeFounding.Result(other, Optional.of("living"), Optional.empty(), List.of(), List.of());
+            other,
+            Optional.empty(),
+            Optional.of(UUID.randomUUID()),
+            List.of(SELF.id(), other.id()),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            false);
+    private final DescribeFounding.Result member = new DescribeFounding.Result(
+            other,
+            Optional.of("living"),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            false);
 
     ClusterEntryTest() throws IOException {}
 
@@ -86,7 +101,8 @@ class ClusterEntryTest {
                 free.listed(),
                 List.of(),
                 Optional.empty(),
-                Optional.ofNullable(proposal));
+                Optional.ofNullable(proposal),
+                false);
 
         assertStorage(expected, List.of(OWN_ADDRESS, second), answer, JOINED);
     }
@@ -103,7 +119,8 @@ class ClusterEntryTest {
                 List.of(),
                 List.of(SELF, other),
                 Optional.empty(),
-                storage);
+                storage,
+                false);
 
         assertStorage(expected, List.of(OWN_ADDRESS, second), founder, JOINED);
         assertStorage(
@@ -142,7 +159,14 @@ class ClusterEntryTest {
     @Test
     void lateFounderTakesTheConsensusOfItsClusterUnlessItHasSetAnother() throws Exception {
         DescribeFounding.Result founder = new DescribeFounding.Result(
-                other, Optional.of("living"), Optional.empty(), List.of(), List.of(SELF, other), Optional.of("custom"));
+                other,
+                Optional.of("living"),
+                Optional.empty(),
+                List.of(),
+                List.of(SELF, other),
+                Optional.of("custom"),
+                Optional.empty(),
+                false);
         CompletableFuture<Response> answer = CompletableFuture.completedFuture(founder);
         List<HostPort> both = List.of(OWN_ADDRESS, second);
 
@@ -154,7 +178,14 @@ class ClusterEntryTest {
     @CsvSource({"jgroups-raft, jgroups-raft", "jgroups, jgroups", ", jgroups", "custom, custom"})
     void founderWithoutASettingFollowsAnyOtherProposal(@Nullable String proposed, String expected) throws Exception {
         DescribeFounding.Result answer = new DescribeFounding.Result(
-                other, Optional.empty(), free.freeToken(), free.listed(), List.of(), Optional.ofNullable(proposed));
+                other,
+                Optional.empty(),
+                free.freeToken(),
+                free.listed(),
+                List.of(),
+                Optional.ofNullable(proposed),
+                Optional.empty(),
+                false);
 
         ClusterEntry.Entered entered =
                 enter(List.of(OWN_ADDRESS, second), () -> false, (_, _) -> CompletableFuture.completedFuture(answer));
@@ -196,7 +227,14 @@ class ClusterEntryTest {
     @Test
     void brokersFoundAClusterOnlyWhenAllHaveTheSameConsensus() throws Exception {
         DescribeFounding.Result ofOtherConsensus = new DescribeFounding.Result(
-                other, Optional.empty(), free.freeToken(), free.listed(), List.of(), Optional.of("jgroups-raft"));
+                other,
+                Optional.empty(),
+                free.freeToken(),
+                free.listed(),
+                List.of(),
+                Optional.of("jgroups-raft"),
+                Optional.empty(),
+                false);
         AtomicInteger questions = new AtomicInteger();
 
         ClusterEntry.Entered entered = enter(

@@ -39,8 +39,8 @@ final class ClusterJoinTest {
     private static final BrokerId SELF = new BrokerId("node1");
     private static final Map<String, HostPort> ENDPOINTS = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 19_092));
 
-    private static final JoinCluster.Result ANSWER =
-            new JoinCluster.Result("cluster", List.of(new BrokerInfo(SELF, 1, ENDPOINTS, true)), List.of(SELF), 1);
+    private static final JoinCluster.Result ANSWER = new JoinCluster.Result(
+            "cluster", List.of(new BrokerInfo(SELF, 1, ENDPOINTS, true)), List.of(SELF), 1, Optional.empty());
 
     private final ServerSocket port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
 

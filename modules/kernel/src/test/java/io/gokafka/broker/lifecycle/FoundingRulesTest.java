@@ -113,7 +113,8 @@ class FoundingRulesTest {
         return new Reply(
                 ADDRESS,
                 List.of(ADDRESS),
-                Optional.of(new DescribeFounding.Result(broker, cluster, token, names, founders)),
+                Optional.of(new DescribeFounding.Result(
+                        broker, cluster, token, names, founders, Optional.empty(), Optional.empty(), false)),
                 "");
     }
 }

@@ -15,6 +15,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.IdentityFile;
@@ -105,14 +106,15 @@ final class MembershipTest {
     }
 
     private static void join(ClusterMetadata metadata, BrokerId broker, Map<String, HostPort> endpoints) {
-        Await.result(metadata.join(new JoinCluster(broker, UUID.randomUUID(), endpoints, Optional.empty())));
+        Await.result(metadata.join(new JoinCluster(
+                broker, UUID.randomUUID(), endpoints, Optional.empty(), 0, Optional.empty(), Optional.empty())));
     }
 
     private static ClusterMetadata metadata(Storage storage, FakeConsensus consensus) {
         ClusterMetadata metadata = ClusterMetadata.create(
                 storage,
                 consensus,
-                new TopicDefaults(true, 1, 1, 2),
+                new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
                 TopicConfig.Retention.DEFAULT,
                 InstantSource.system());
         metadata.open(List.of(SELF, OTHER), false);
@@ -132,8 +134,8 @@ final class MembershipTest {
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
                     asked.incrementAndGet();
                     return answers
-                            ? CompletableFuture.completedFuture(
-                                    (R) new JoinCluster.Result("cluster", List.of(), List.of(OTHER), 1))
+                            ? CompletableFuture.completedFuture((R)
+                                    new JoinCluster.Result("cluster", List.of(), List.of(OTHER), 1, Optional.empty()))
                             : CompletableFuture.failedFuture(new RequestException(ErrorCode.INTERNAL, "not now"));
                 }
             };

@@ -13,6 +13,7 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
@@ -61,7 +62,7 @@ final class MetadataRepairTest {
         return ClusterMetadata.create(
                 storage,
                 consensus,
-                new TopicDefaults(true, 1, 1, 2),
+                new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
                 TopicConfig.Retention.DEFAULT,
                 InstantSource.system());
     }

@@ -11,6 +11,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.broker.partition.write.PartitionWorld;
 import io.gokafka.tck.consensus.Await;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
@@ -60,7 +61,7 @@ final class CompressedSearchTest {
     }
 
     private static ListOffsets.Result approximate(long offset, long delay) {
-        return new ListOffsets.Result(offset, TIME + delay, 1, false);
+        return new ListOffsets.Result(offset, TIME + delay, 1, false, List.of());
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ final class LevelUpgradeTest {
 
     private static DescribeBroker.Result says(BrokerId who, List<Feature> features) {
         BrokerInfo info = new BrokerInfo(who, 2, Map.of(), true);
-        return new DescribeBroker.Result(info, "1", List.of(), Duration.ZERO, 0, 0, 0, features);
+        return new DescribeBroker.Result(info, "1", List.of(), Duration.ZERO, 0, 0, 0, features, List.of());
     }
 
     private static List<Feature> knows(int level) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestContext;
@@ -41,7 +42,7 @@ final class ClusterCallerTest {
         try (BrokerWorld world = new BrokerWorld()) {
             world.createTopic("t", 1);
             Requests cluster = world.kernel.caller().wholeCluster(world.router);
-            ListOffsets end = new ListOffsets("t", 0, new ListOffsets.Query.Latest(), -1);
+            ListOffsets end = new ListOffsets("t", 0, new ListOffsets.Query.Latest(), -1, Isolation.READ_UNCOMMITTED);
             var _ = cluster.submit(end, RequestContext.LOCAL).get();
 
             world.metadata.replica().fail(new IOException("No space left on device"));

@@ -47,7 +47,14 @@ class ConsensusLimitsTest {
     @Test
     void brokerOfAnEarlierVersionIsNotTakenIn() {
         assertRefused(
-                new JoinCluster(new BrokerId("old"), UUID.randomUUID(), Map.of(), Optional.empty()),
+                new JoinCluster(
+                        new BrokerId("old"),
+                        UUID.randomUUID(),
+                        Map.of(),
+                        Optional.empty(),
+                        0,
+                        Optional.empty(),
+                        Optional.empty()),
                 ErrorCode.CLUSTER_MISMATCH,
                 "broker 'old' uses consensus=jgroups (builtin), but the cluster uses consensus=jgroups-raft");
     }

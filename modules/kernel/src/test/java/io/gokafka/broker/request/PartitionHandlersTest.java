@@ -16,6 +16,7 @@ import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
@@ -71,10 +72,14 @@ final class PartitionHandlersTest {
     void clientsThatKnowAnotherTermAreToldSo() {
         assertEquals(
                 2,
-                Await.result(world.send(new ListOffsets("t", 0, LATEST, term())))
+                Await.result(world.send(new ListOffsets("t", 0, LATEST, term(), Isolation.READ_UNCOMMITTED)))
                         .offset());
-        assertEquals(ErrorCode.FENCED_TERM, refusal(new ListOffsets("t", 0, LATEST, term() - 1)));
-        assertEquals(ErrorCode.UNKNOWN_TERM, refusal(new ListOffsets("t", 0, LATEST, term() + 1)));
+        assertEquals(
+                ErrorCode.FENCED_TERM,
+                refusal(new ListOffsets("t", 0, LATEST, term() - 1, Isolation.READ_UNCOMMITTED)));
+        assertEquals(
+                ErrorCode.UNKNOWN_TERM,
+                refusal(new ListOffsets("t", 0, LATEST, term() + 1, Isolation.READ_UNCOMMITTED)));
         assertEquals(ErrorCode.FENCED_TERM, refusal(new EndOfTerm("t", 0, term() - 1, 1)));
         assertEquals(ErrorCode.UNKNOWN_TERM, refusal(new EndOfTerm("t", 0, term() + 1, 1)));
     }
@@ -88,7 +93,8 @@ final class PartitionHandlersTest {
     void theProducersOfAPartitionAreDescribed() {
         world.produce("t", 0, at(5, "no producer"));
         DescribeProducers.Result result = Await.result(world.send(new DescribeProducers("t", 0)));
-        assertEquals(List.of(new DescribeProducers.Producer(7, (short) 0, 1, TestBatches.TIME)), result.producers());
+        assertEquals(
+                List.of(new DescribeProducers.Producer(7, (short) 0, 1, TestBatches.TIME, -1, -1)), result.producers());
     }
 
     @Test

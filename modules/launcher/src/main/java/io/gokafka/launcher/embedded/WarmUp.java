@@ -10,11 +10,15 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -68,7 +72,8 @@ final class WarmUp {
         };
         Settings settings = new Settings(Map.of("kafka-addr", ReservedPort.HOST + ":0", "kafka-drain-timeout", "0ms"));
         plugins.transport("kafka")
-                .start(new TransportContext(nobody, settings, 1 << 20))
+                .start(new TransportContext(
+                        nobody, settings, 1 << 20, TopicDirectory.EMPTY, Security.OFF, InstantSource.system()))
                 .close();
     }
 
@@ -83,7 +88,9 @@ final class WarmUp {
                             port.address(),
                             Map.of(self, port.address()),
                             Durability.OS,
-                            Settings.defaults()))
+                            Settings.defaults(),
+                            Security.OFF,
+                            Optional.empty()))
                     .close();
         }
     }

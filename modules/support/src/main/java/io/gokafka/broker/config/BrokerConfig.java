@@ -90,18 +90,7 @@ public record BrokerConfig(
             int replicationFactor,
             int offsetsPartitions,
             int transactionsPartitions,
-            ConsumerTimes groups) {
-        /** Uses the default group timeouts, and as many partitions for transactions as for offsets. */
-        public TopicDefaults(boolean autoCreate, int partitions, int replicationFactor, int offsetsPartitions) {
-            this(
-                    autoCreate,
-                    partitions,
-                    replicationFactor,
-                    offsetsPartitions,
-                    offsetsPartitions,
-                    ConsumerTimes.defaults());
-        }
-    }
+            ConsumerTimes groups) {}
 
     /**
      * The default retention of topics.

@@ -35,7 +35,7 @@ class BrokerConfigTest {
                 new BrokerConfig.PluginChoice("rocksdb", "jgroups-raft", List.of("grpc", "kafka")), config.plugins());
         assertEquals(Durability.SYNC, config.durability());
         assertEquals(LogConfig.DEFAULT, config.log());
-        assertEquals(new BrokerConfig.TopicDefaults(true, 1, 3, 8), config.topics());
+        assertEquals(new BrokerConfig.TopicDefaults(true, 1, 3, 8, 8, ConsumerTimes.defaults()), config.topics());
         assertEquals(new BrokerConfig.Limits(1_048_588, 16 << 20), config.limits());
     }
 

@@ -106,7 +106,8 @@ final class ReadCommittedTest {
                 0,
                 LogSlice.of(ByteBuffer.wrap(bytes.toByteArray())),
                 STABLE,
-                isCommitted ? List.of(new AbortedTransaction(1, 0)) : List.of())));
+                isCommitted ? List.of(new AbortedTransaction(1, 0)) : List.of(),
+                Optional.empty())));
     }
 
     private List<String> values(ConsumeRequest.Builder request) {

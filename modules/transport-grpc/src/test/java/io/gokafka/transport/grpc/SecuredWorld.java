@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,8 @@ final class SecuredWorld implements AutoCloseable, Logins, Rights {
         Settings settings =
                 new Settings(Map.of("transports", "grpc", "grpc-addr", "127.0.0.1:0", "grpc-max-connections", "2"));
         transport = new GrpcTransportProvider()
-                .start(new TransportContext(broker, settings, 8 << 20, TopicDirectory.EMPTY, security));
+                .start(new TransportContext(
+                        broker, settings, 8 << 20, TopicDirectory.EMPTY, security, InstantSource.system()));
     }
 
     /** A context that shows a new certificate for loopback, and trusts it. */

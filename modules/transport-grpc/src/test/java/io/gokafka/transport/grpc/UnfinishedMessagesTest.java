@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +49,10 @@ final class UnfinishedMessagesTest {
                     broker,
                     new Settings(Map.of(
                             "transports", "grpc", "grpc-addr", "127.0.0.1:0", "grpc-max-in-flight-bytes", "4MiB")),
-                    4 << 20));
+                    4 << 20,
+                    TopicDirectory.EMPTY,
+                    Security.OFF,
+                    InstantSource.system()));
     private final List<AutoCloseable> clients = new ArrayList<>();
 
     @BeforeEach

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
@@ -18,6 +19,7 @@ import io.gokafka.tck.consensus.FreePorts;
 import io.gokafka.tck.transport.ScriptedBroker;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,12 @@ class AddressTest {
     private static Transport start(Map<String, String> settings) {
         return new KafkaTransportProvider()
                 .start(new TransportContext(
-                        new ScriptedBroker(), new Settings(settings), 1 << 20, TopicDirectory.EMPTY));
+                        new ScriptedBroker(),
+                        new Settings(settings),
+                        1 << 20,
+                        TopicDirectory.EMPTY,
+                        Security.OFF,
+                        InstantSource.system()));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.transport.kafka.api.Api;
@@ -13,6 +14,7 @@ import io.gokafka.transport.kafka.server.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,8 @@ class CompatibilityTableTest {
 
     private static String table() {
         Settings defaults = Settings.defaults();
-        TransportContext context = new TransportContext(new Asked(), defaults, 1 << 20, TopicDirectory.EMPTY);
+        TransportContext context = new TransportContext(
+                new Asked(), defaults, 1 << 20, TopicDirectory.EMPTY, Security.OFF, InstantSource.system());
         return ServedApis.of(context, ServerSettings.of(defaults)).all().stream()
                 .map(CompatibilityTableTest::line)
                 .collect(Collectors.joining(

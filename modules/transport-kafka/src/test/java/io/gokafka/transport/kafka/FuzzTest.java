@@ -13,6 +13,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.consensus.Await;
@@ -20,6 +21,7 @@ import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,8 +112,13 @@ class FuzzTest {
     }
 
     private static List<Api<?>> apis() {
-        TransportContext context =
-                new TransportContext(new ScriptedBroker(), Settings.defaults(), 1 << 20, TopicDirectory.EMPTY);
+        TransportContext context = new TransportContext(
+                new ScriptedBroker(),
+                Settings.defaults(),
+                1 << 20,
+                TopicDirectory.EMPTY,
+                Security.OFF,
+                InstantSource.system());
         return ServedApis.of(context, ServerSettings.of(Settings.defaults())).all();
     }
 }

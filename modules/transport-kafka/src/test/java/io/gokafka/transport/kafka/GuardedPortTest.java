@@ -37,6 +37,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -89,7 +90,8 @@ class GuardedPortTest {
                             Optional.of(new ByName()),
                             new AllButNobody(),
                             Quotas.NONE,
-                            AddressLimit.NONE)));
+                            AddressLimit.NONE),
+                    InstantSource.system()));
 
     @AfterEach
     void close() {
@@ -126,8 +128,8 @@ class GuardedPortTest {
                 new AllButNobody(),
                 Quotas.NONE,
                 AddressLimit.NONE);
-        TransportContext context =
-                new TransportContext(new RefusingBroker(), settings, 1 << 20, TopicDirectory.EMPTY, security);
+        TransportContext context = new TransportContext(
+                new RefusingBroker(), settings, 1 << 20, TopicDirectory.EMPTY, security, InstantSource.system());
         String refusal = assertThrows(ConfigException.class, () -> new KafkaTransportProvider().start(context))
                 .toString();
         assertTrue(refusal.contains(words), refusal);
@@ -153,7 +155,12 @@ class GuardedPortTest {
         Settings settings = new Settings(Map.of("kafka-addr", "127.0.0.1:0", "grpc-advertised-addr", "one.example:0"));
         try (Transport secured = new KafkaTransportProvider()
                         .start(new TransportContext(
-                                new RefusingBroker(), settings, 1 << 20, TopicDirectory.EMPTY, security));
+                                new RefusingBroker(),
+                                settings,
+                                1 << 20,
+                                TopicDirectory.EMPTY,
+                                security,
+                                InstantSource.system()));
                 Socket command = new Socket("127.0.0.1", secured.boundAddress().port())) {
             command.setSoTimeout(20_000);
             command.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(ISO_8859_1));

@@ -5,10 +5,12 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,13 @@ final class KafkaWorld implements AutoCloseable {
         all.put("kafka-addr", "127.0.0.1:0");
         all.putIfAbsent("kafka-max-request-bytes", Integer.toString(MAX_REQUEST_BYTES));
         transport = new KafkaTransportProvider()
-                .start(new TransportContext(new Switched(), new Settings(all), MAX_REQUEST_BYTES, new OneTopic()));
+                .start(new TransportContext(
+                        new Switched(),
+                        new Settings(all),
+                        MAX_REQUEST_BYTES,
+                        new OneTopic(),
+                        Security.OFF,
+                        InstantSource.system()));
     }
 
     RawClient connect() {

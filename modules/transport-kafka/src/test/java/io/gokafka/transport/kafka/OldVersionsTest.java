@@ -54,7 +54,7 @@ final class OldVersionsTest {
 
     @Test
     void offsetCommit1IsStored() {
-        broker.with(CommitOffsets.class, _ -> new CommitOffsets.Result());
+        broker.with(CommitOffsets.class, _ -> new CommitOffsets.Result(Map.of()));
 
         assertResponse(
                 ask(ApiKeys.OFFSET_COMMIT, 1, "billing", 7, "m", 1, "orders", 2, 0, 41L, -1L, "a", 1, 42L, 99L, "b"),

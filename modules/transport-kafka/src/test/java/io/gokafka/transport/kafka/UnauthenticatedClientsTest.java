@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +126,13 @@ class UnauthenticatedClientsTest {
     }
 
     private static List<Api<?>> apis() {
-        TransportContext context =
-                new TransportContext(new ScriptedBroker(), Settings.defaults(), 1 << 20, TopicDirectory.EMPTY);
+        TransportContext context = new TransportContext(
+                new ScriptedBroker(),
+                Settings.defaults(),
+                1 << 20,
+                TopicDirectory.EMPTY,
+                Security.OFF,
+                InstantSource.system());
         return ServedApis.of(context, ServerSettings.of(Settings.defaults())).all();
     }
 

@@ -28,7 +28,15 @@ class WrongPortTest {
         Map<String, HostPort> endpoints =
                 Map.of("grpc", new HostPort("grpc.example", 9092), "http", new HostPort("http.example", 8080));
         world.broker.answers(new DescribeBroker.Result(
-                new BrokerInfo(new BrokerId("one"), 1, endpoints, true), "1", List.of(), Duration.ZERO, 0, 0, 0));
+                new BrokerInfo(new BrokerId("one"), 1, endpoints, true),
+                "1",
+                List.of(),
+                Duration.ZERO,
+                0,
+                0,
+                0,
+                List.of(),
+                List.of()));
     }
 
     @AfterEach

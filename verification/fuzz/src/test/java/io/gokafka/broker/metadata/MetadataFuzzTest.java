@@ -61,7 +61,7 @@ class MetadataFuzzTest {
                             ID,
                             "old",
                             new LinkSource("kafka", List.of(new HostPort("::1", 9092)), Map.of("a", "b"), "source"),
-                            new LinkScope(List.of("o*"), List.of("old"), List.of("*"), true, false, 3),
+                            new LinkScope(List.of("o*"), List.of("old"), List.of("*"), true, false, 3, false, false),
                             false,
                             1_000),
                     new ClusterRecord.CopySet(

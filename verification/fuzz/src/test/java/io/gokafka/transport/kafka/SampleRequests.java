@@ -3,12 +3,14 @@ package io.gokafka.transport.kafka;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.fuzz.SampleBatches;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -54,7 +56,8 @@ public final class SampleRequests {
     /** All APIs, in front of a broker that has the topic of the samples. */
     public static KafkaApis apis(Requests broker) {
         return ServedApis.of(
-                new TransportContext(broker, Settings.defaults(), 1 << 20, TOPICS),
+                new TransportContext(
+                        broker, Settings.defaults(), 1 << 20, TOPICS, Security.OFF, InstantSource.system()),
                 ServerSettings.of(Settings.defaults()));
     }
 

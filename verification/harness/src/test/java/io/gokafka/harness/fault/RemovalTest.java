@@ -25,7 +25,8 @@ class RemovalTest {
                 new UUID(1, 2),
                 3,
                 Map.of(),
-                List.of(new Metadata.Partition(0, leader, 1, List.of(voters), List.of())));
+                List.of(new Metadata.Partition(0, leader, 1, List.of(voters), List.of())),
+                0);
     }
 
     private static Set<TopicPartition> stuck(Metadata.Topic topic) {

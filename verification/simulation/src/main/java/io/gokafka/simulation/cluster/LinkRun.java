@@ -101,7 +101,7 @@ public final class LinkRun extends BrokersRun {
         addBrokers(cluster, operator);
         SourceContact source = new SourceContact(
                 List.of(new HostPort("127.0.0.1", 1)), Map.of(SourceSettings.PLUGIN, SimulatedPlugins.NAME));
-        LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of("*"), false, false, 3);
+        LinkScope scope = new LinkScope(List.of("*"), List.of(), List.of("*"), false, false, 3, false, false);
         long bytesPerSecond = cluster.any(List.of(0L, 0L, 5_000L));
         operator.insist(new CreateLink(LINK, source, scope, bytesPerSecond), ErrorCode.LINK_EXISTS);
     }

@@ -94,6 +94,7 @@ final class LostDisks {
                 Map.of(BrokerInfo.RAFT, joining.address(Machine.NATIVE_PORT)),
                 Optional.empty(),
                 FeatureLevel.NEWEST.number(),
+                Optional.empty(),
                 Optional.empty());
         try {
             new NativeCalls(cluster, Cluster.OPERATOR)

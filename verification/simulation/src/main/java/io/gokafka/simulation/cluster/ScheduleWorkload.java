@@ -111,7 +111,9 @@ final class ScheduleWorkload {
             Optional<Machine> leader = leaderOf(partition);
             try {
                 if (leader.isPresent()) {
-                    lists.add(operator.ask(leader.get(), new ListSchedules(ScheduleWriter.TOPIC, partition, 1)));
+                    lists.add(operator.ask(
+                            leader.get(),
+                            new ListSchedules(ScheduleWriter.TOPIC, partition, 0, 0, 1, Optional.empty())));
                 }
             } catch (RequestException e) {
                 Story.tell(() -> "no list: " + e.getMessage());

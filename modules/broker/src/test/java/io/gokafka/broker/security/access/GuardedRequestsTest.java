@@ -123,10 +123,10 @@ class GuardedRequestsTest {
     void aLinkThatCopiesQuotasOrAclsNeedsTheRightsToChangeThem() {
         SourceContact source = new SourceContact(List.of(), Map.of());
         CreateLink plain = new CreateLink("old", source, LinkScope.ofTopics("*"), 0);
-        CreateLink quotas =
-                new CreateLink("old", source, new LinkScope(List.of("*"), List.of(), List.of(), false, true, 0), 0);
-        CreateLink acls =
-                new CreateLink("old", source, new LinkScope(List.of("*"), List.of(), List.of(), true, false, 0), 0);
+        CreateLink quotas = new CreateLink(
+                "old", source, new LinkScope(List.of("*"), List.of(), List.of(), false, true, 0, false, false), 0);
+        CreateLink acls = new CreateLink(
+                "old", source, new LinkScope(List.of("*"), List.of(), List.of(), true, false, 0, false, false), 0);
         Requests guarded =
                 guarded(SecurityMode.PREFERRED, Acl.allow("ann", Operation.ALTER, ResourceType.CLUSTER, "*"));
 

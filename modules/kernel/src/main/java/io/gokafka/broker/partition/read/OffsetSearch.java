@@ -195,7 +195,8 @@ final class OffsetSearch {
                 last ? batch.lastOffset() : Math.max(start, batch.baseOffset()),
                 last ? batch.maxTimestamp() : batch.baseTimestamp(),
                 batch.leaderEpoch(),
-                first);
+                first,
+                List.of());
     }
 
     private static ListOffsets.Result result(long offset, long timestamp, RecordBatch batch) {

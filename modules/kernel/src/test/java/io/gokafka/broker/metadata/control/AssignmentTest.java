@@ -10,6 +10,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
@@ -198,7 +199,11 @@ final class AssignmentTest {
                     return Await.result(world.sendAsBroker(new Metadata(List.of(), false, false, topics)));
                 },
                 (broker, partition, term) -> world.send(new ListOffsets(
-                                partition.topic(), partition.partition(), new ListOffsets.Query.Latest(), term))
+                                partition.topic(),
+                                partition.partition(),
+                                new ListOffsets.Query.Latest(),
+                                term,
+                                Isolation.READ_UNCOMMITTED))
                         .handle((end, fault) -> Optional.ofNullable((RequestException) fault))
                         .join()
                         .ifPresent(refusal -> {

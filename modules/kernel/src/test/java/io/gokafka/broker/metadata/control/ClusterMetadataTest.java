@@ -12,6 +12,7 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
@@ -39,7 +40,7 @@ final class ClusterMetadataTest {
         ClusterMetadata metadata = ClusterMetadata.create(
                 disk.open(),
                 new FakeConsensus(SELF, true),
-                new TopicDefaults(true, 1, 1, 2),
+                new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
                 TopicConfig.Retention.DEFAULT,
                 InstantSource.system());
         metadata.open(List.of(SELF), true);
@@ -69,7 +70,7 @@ final class ClusterMetadataTest {
         try (ClusterMetadata metadata = ClusterMetadata.create(
                 storage,
                 consensus,
-                new TopicDefaults(true, 1, 1, 2),
+                new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
                 TopicConfig.Retention.DEFAULT,
                 InstantSource.system())) {
             metadata.open(List.of(SELF), true);

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterState;
@@ -23,7 +24,7 @@ import java.util.Set;
 
 /** The real metadata and its real decisions, without a log. For tests in other packages. */
 public final class MetadataInMemory {
-    private static final TopicDefaults DEFAULTS = new TopicDefaults(true, 1, 3, 2);
+    private static final TopicDefaults DEFAULTS = new TopicDefaults(true, 1, 3, 2, 2, ConsumerTimes.defaults());
 
     private final ClusterState state = new ClusterState();
 
@@ -38,8 +39,14 @@ public final class MetadataInMemory {
     /** A broker joins that knows levels up to {@code known}. */
     public void join(BrokerId id, FeatureLevel known) {
         int number = state.nextNumber();
-        JoinCluster request =
-                new JoinCluster(id, Records.uuid(number), Records.endpoints(number), Optional.empty(), known.number());
+        JoinCluster request = new JoinCluster(
+                id,
+                Records.uuid(number),
+                Records.endpoints(number),
+                Optional.empty(),
+                known.number(),
+                Optional.empty(),
+                Optional.empty());
         Records.replay(state, ClusterDecisions.join(state, request));
     }
 

@@ -14,6 +14,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TwoTeams;
@@ -42,7 +43,7 @@ final class PartitionLimitTest {
     private final ClusterMetadata metadata = ClusterMetadata.create(
             new MemoryDisk().open(),
             consensus,
-            new TopicDefaults(true, 1, 1, 2),
+            new TopicDefaults(true, 1, 1, 2, 2, ConsumerTimes.defaults()),
             TopicConfig.Retention.DEFAULT,
             InstantSource.system());
 

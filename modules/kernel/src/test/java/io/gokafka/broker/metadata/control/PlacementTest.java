@@ -217,7 +217,7 @@ final class PlacementTest {
                 partition(2, Optional.empty(), "b", "c"),
                 partition(3, Optional.empty(), "b", "a"));
         List<TopicPartition> stuck =
-                BrokerRemoval.stuckOn(id("a"), List.of(new Metadata.Topic("t", uuid(1), 2, Map.of(), partitions)));
+                BrokerRemoval.stuckOn(id("a"), List.of(new Metadata.Topic("t", uuid(1), 2, Map.of(), partitions, 0)));
         assertEquals(List.of(new TopicPartition("t", 1), new TopicPartition("t", 3)), stuck);
         String told = BrokerRemoval.stillNeeded(image, id("a"), stuck);
         assertTrue(told.contains("(t-0)"), told);

@@ -21,7 +21,7 @@ final class VoterViewsTest {
 
     private void says(String asked, Optional<String> leader, String... voters) {
         Metadata.Partition partition = new Metadata.Partition(0, leader.map(Records::id), 1, ids(voters), ids(voters));
-        views.add(id(asked), List.of(new Metadata.Topic("t", Records.uuid(1), 2, Map.of(), List.of(partition))));
+        views.add(id(asked), List.of(new Metadata.Topic("t", Records.uuid(1), 2, Map.of(), List.of(partition), 0)));
     }
 
     @Test

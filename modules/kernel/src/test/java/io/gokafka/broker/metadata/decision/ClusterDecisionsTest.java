@@ -43,7 +43,8 @@ final class ClusterDecisionsTest {
     }
 
     private static JoinCluster join(String name, int directory, Map<String, HostPort> endpoints) {
-        return new JoinCluster(id(name), uuid(directory), endpoints, Optional.empty());
+        return new JoinCluster(
+                id(name), uuid(directory), endpoints, Optional.empty(), 0, Optional.empty(), Optional.empty());
     }
 
     @Test

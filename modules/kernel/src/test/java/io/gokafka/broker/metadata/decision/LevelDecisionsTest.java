@@ -28,7 +28,8 @@ final class LevelDecisionsTest {
     private static final FeatureLevel NEWEST = FeatureLevel.NEWEST;
 
     private static JoinCluster join(String name, int number, int level) {
-        return new JoinCluster(id(name), uuid(number), endpoints(number), Optional.empty(), level);
+        return new JoinCluster(
+                id(name), uuid(number), endpoints(number), Optional.empty(), level, Optional.empty(), Optional.empty());
     }
 
     @Test

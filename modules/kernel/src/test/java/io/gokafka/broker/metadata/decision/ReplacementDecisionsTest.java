@@ -57,8 +57,14 @@ final class ReplacementDecisionsTest {
 
     @Test
     void directoryWithDataReplacesNothing() {
-        JoinCluster ofMember =
-                new JoinCluster(id("a"), uuid(7), endpoints(7), Optional.of("cluster"), FeatureLevel.NEWEST.number());
+        JoinCluster ofMember = new JoinCluster(
+                id("a"),
+                uuid(7),
+                endpoints(7),
+                Optional.of("cluster"),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty());
 
         assertEquals(Optional.empty(), ReplacementDecisions.replaced(state.view(), ofMember));
     }
@@ -117,7 +123,13 @@ final class ReplacementDecisionsTest {
 
     private static JoinCluster emptyDisk(int directory) {
         return new JoinCluster(
-                id("a"), uuid(directory), endpoints(directory), Optional.empty(), FeatureLevel.NEWEST.number());
+                id("a"),
+                uuid(directory),
+                endpoints(directory),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static void assertRefused(ErrorCode code, String text, Executable decision) {

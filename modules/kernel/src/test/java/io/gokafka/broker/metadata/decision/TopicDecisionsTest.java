@@ -20,6 +20,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.PartitionsAdded;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.function.Executable;
 
 final class TopicDecisionsTest {
     private static final Set<BrokerId> ALL = Set.copyOf(ids("a", "b", "c"));
-    private static final TopicDefaults DEFAULTS = new TopicDefaults(true, 2, 3, 8);
+    private static final TopicDefaults DEFAULTS = new TopicDefaults(true, 2, 3, 8, 8, ConsumerTimes.defaults());
 
     private final ClusterState three = state(broker("a", 1), broker("b", 2), broker("c", 3));
 

@@ -13,10 +13,12 @@ import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.ReplicaStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -48,7 +50,9 @@ public class BareConsensusProvider implements ConsensusProvider {
                 context.bindAddress(),
                 context.peers(),
                 context.durability(),
-                context.settings())));
+                context.settings(),
+                Security.OFF,
+                Optional.empty())));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class TestBroker implements AutoCloseable {
 
     TestReplica open(LogId group, List<BrokerId> voters, RecordingListener listener) {
         ReplicaStore store = storage.open(group, logs);
-        ReplicaGroup replica = consensus.open(new GroupSpec(group, voters), store, listener);
+        ReplicaGroup replica = consensus.open(new GroupSpec(group, voters, () -> true, () -> 0, true), store, listener);
         TestReplica opened = new TestReplica(id, replica, store, listener);
         replicas.put(group, opened);
         return opened;

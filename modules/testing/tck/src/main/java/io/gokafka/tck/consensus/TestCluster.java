@@ -142,7 +142,15 @@ public final class TestCluster implements AutoCloseable {
     /** Tries to start a broker on an address that is not its own. */
     public void startAt(String cluster, BrokerId id, HostPort address) {
         consensus
-                .start(new ConsensusContext(cluster, id, address, Map.of(id, address), Durability.SYNC, settings))
+                .start(new ConsensusContext(
+                        cluster,
+                        id,
+                        address,
+                        Map.of(id, address),
+                        Durability.SYNC,
+                        settings,
+                        Security.OFF,
+                        Optional.empty()))
                 .close();
     }
 

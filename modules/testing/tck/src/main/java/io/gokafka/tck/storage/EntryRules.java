@@ -14,7 +14,7 @@ public interface EntryRules extends HasStorage {
     default void entryIsFoundByItsIndexAndByEachOfItsOffsets() {
         ByteBuffer batch = Batches.at(77, 2, "b", "c", "d");
         world().append(Batches.of(1, "a"), batch);
-        EntryPosition expected = new EntryPosition(2, 2, 1, 4, 77, batch.remaining());
+        EntryPosition expected = new EntryPosition(2, 2, 1, 4, 77, batch.remaining(), 1);
 
         assertEquals(Optional.of(expected), world().log().entryAtIndex(2));
         for (long offset = 1; offset < 4; offset++) {

@@ -50,7 +50,8 @@ final class AdminSamples {
                                 List.of(),
                                 List.of(),
                                 Map.of(),
-                                Map.of(Samples.ID, Samples.failure(ErrorCode.UNKNOWN_TOPIC_ID)))),
+                                Map.of(Samples.ID, Samples.failure(ErrorCode.UNKNOWN_TOPIC_ID)),
+                                "")),
                 new Sample(
                         new CreateTopic(
                                 "orders",
@@ -120,8 +121,11 @@ final class AdminSamples {
                                 Long.MAX_VALUE,
                                 List.of(new DescribeReplicas.Missing(
                                         Samples.ID, List.of(0, 9_999), Samples.NODE2, "kein Platz für 5 €")),
-                                List.of(new ReportLeaders.Led(Samples.ID, 7, Long.MAX_VALUE)))),
-                new Sample(new DescribeReplicas(0, Duration.ZERO), new DescribeReplicas.Result(0, List.of())),
+                                List.of(new ReportLeaders.Led(Samples.ID, 7, Long.MAX_VALUE)),
+                                List.of())),
+                new Sample(
+                        new DescribeReplicas(0, Duration.ZERO),
+                        new DescribeReplicas.Result(0, List.of(), List.of(), List.of())),
                 new Sample(
                         new ReassignPartition("orders", 7, Optional.of(List.of(Samples.NODE2, Samples.NODE1))),
                         new ReassignPartition.Result()),

@@ -40,11 +40,25 @@ final class ClusterSamples {
                 new Sample(new DeleteTopic("orders", Optional.of(new UUID(1, 2))), new DeleteTopic.Result()),
                 new Sample(
                         new JoinCluster(
-                                Samples.NODE2, Samples.ID, Samples.LEADER.endpoints(), Optional.of("cluster-1")),
-                        new JoinCluster.Result("cluster-1", List.of(Samples.LEADER), List.of(Samples.NODE1), 7)),
+                                Samples.NODE2,
+                                Samples.ID,
+                                Samples.LEADER.endpoints(),
+                                Optional.of("cluster-1"),
+                                0,
+                                Optional.empty(),
+                                Optional.empty()),
+                        new JoinCluster.Result(
+                                "cluster-1", List.of(Samples.LEADER), List.of(Samples.NODE1), 7, Optional.empty())),
                 new Sample(
-                        new JoinCluster(Samples.NODE2, Samples.ID, Map.of(), Optional.empty()),
-                        new JoinCluster.Result("cluster-1", List.of(), List.of(), 0)),
+                        new JoinCluster(
+                                Samples.NODE2,
+                                Samples.ID,
+                                Map.of(),
+                                Optional.empty(),
+                                0,
+                                Optional.empty(),
+                                Optional.empty()),
+                        new JoinCluster.Result("cluster-1", List.of(), List.of(), 0, Optional.empty())),
                 new Sample(new RemoveBroker(Samples.NODE2), new RemoveBroker.Result()),
                 new Sample(new RemoveBroker(Samples.NODE2, true), new RemoveBroker.Result()),
                 new Sample(
@@ -59,6 +73,8 @@ final class ClusterSamples {
                                 Duration.ofMillis(98_765),
                                 12,
                                 4,
-                                1L << 40)));
+                                1L << 40,
+                                List.of(),
+                                List.of())));
     }
 }

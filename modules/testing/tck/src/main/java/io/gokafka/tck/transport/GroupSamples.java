@@ -10,6 +10,7 @@ import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.tck.transport.Samples.Sample;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Samples of consumer group requests. */
 final class GroupSamples {
@@ -58,16 +60,20 @@ final class GroupSamples {
                                         CommittedOffset.of(0))),
                         new CommitOffsets.Result(
                                 Map.of(Samples.SECOND, Failure.of(ErrorCode.UNKNOWN_PARTITION, "größe €")))),
-                new Sample(new CommitOffsets("readers", Optional.empty(), Map.of()), new CommitOffsets.Result()),
+                new Sample(
+                        new CommitOffsets("readers", Optional.empty(), Map.of()), new CommitOffsets.Result(Map.of())),
                 new Sample(
                         new FetchOffsets("readers", Optional.of(List.of(Samples.FIRST))),
-                        new FetchOffsets.Result(Map.of(Samples.FIRST, new CommittedOffset(5, "note", 99)))),
-                new Sample(new FetchOffsets("readers", Optional.of(List.of())), new FetchOffsets.Result(Map.of())),
-                new Sample(new FetchOffsets("readers", Optional.empty()), new FetchOffsets.Result(Map.of())),
+                        new FetchOffsets.Result(Map.of(Samples.FIRST, new CommittedOffset(5, "note", 99)), Set.of())),
+                new Sample(
+                        new FetchOffsets("readers", Optional.of(List.of())),
+                        new FetchOffsets.Result(Map.of(), Set.of())),
+                new Sample(new FetchOffsets("readers", Optional.empty()), new FetchOffsets.Result(Map.of(), Set.of())),
                 new Sample(
                         new ListGroups(),
                         new ListGroups.Result(Arrays.stream(GroupState.values())
-                                .map(state -> new ListGroups.Group("g-" + state, state, 3))
+                                .map(state ->
+                                        new ListGroups.Group("g-" + state, state, 3, GroupType.CONSUMER, "consumer"))
                                 .toList())),
                 new Sample(
                         new DescribeGroup("readers"),
@@ -81,7 +87,11 @@ final class GroupSamples {
                                         "10.0.0.9:5555",
                                         11,
                                         List.of("orders"),
-                                        List.of(Samples.FIRST))))),
+                                        List.of(Samples.FIRST),
+                                        DescribeGroup.Details.NONE)),
+                                GroupType.CONSUMER,
+                                "consumer",
+                                "uniform")),
                 new Sample(new DeleteGroup("readers"), new DeleteGroup.Result()));
     }
 }

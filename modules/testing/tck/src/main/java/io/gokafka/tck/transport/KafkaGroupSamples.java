@@ -38,13 +38,14 @@ final class KafkaGroupSamples {
                                 "readers",
                                 Optional.of(STATIC),
                                 Map.of(Samples.FIRST, new CommittedOffset(7, "", 0, 1L << 40))),
-                        new CommitOffsets.Result()),
+                        new CommitOffsets.Result(Map.of())),
                 new Sample(
-                        new FetchOffsets("readers", Optional.empty(), Optional.of(STATIC)),
-                        new FetchOffsets.Result(Map.of(Samples.FIRST, new CommittedOffset(5, "note", 99, 0)))),
+                        new FetchOffsets("readers", Optional.empty(), Optional.of(STATIC), false),
+                        new FetchOffsets.Result(
+                                Map.of(Samples.FIRST, new CommittedOffset(5, "note", 99, 0)), Set.of())),
                 new Sample(
-                        new FetchOffsets("g", Optional.empty(), Optional.of(new CommitOffsets.Member("", -1))),
-                        new FetchOffsets.Result(Map.of())),
+                        new FetchOffsets("g", Optional.empty(), Optional.of(new CommitOffsets.Member("", -1)), false),
+                        new FetchOffsets.Result(Map.of(), Set.of())),
                 new Sample(
                         new ListGroups(),
                         new ListGroups.Result(Arrays.stream(GroupType.values())

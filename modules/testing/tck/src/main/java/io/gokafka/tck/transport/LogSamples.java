@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.storage.LogSlice;
@@ -47,11 +48,11 @@ final class LogSamples {
                 offsets(new ListOffsets.Query.AtTime(0)),
                 offsets(new ListOffsets.Query.MaxTimestamp()),
                 new Sample(
-                        new ListOffsets("orders", 7, new ListOffsets.Query.Latest(), 0),
+                        new ListOffsets("orders", 7, new ListOffsets.Query.Latest(), 0, Isolation.READ_UNCOMMITTED),
                         new ListOffsets.Result(BIG, BIG, 3)),
                 new Sample(
                         new ListOffsets("orders", 7, new ListOffsets.Query.MaxTimestamp()),
-                        new ListOffsets.Result(BIG, 7, 3, false)),
+                        new ListOffsets.Result(BIG, 7, 3, false, List.of())),
                 new Sample(new InitProducer(), new InitProducer.Result(BIG, Short.MAX_VALUE)));
     }
 

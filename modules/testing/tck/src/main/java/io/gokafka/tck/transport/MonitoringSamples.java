@@ -37,7 +37,7 @@ final class MonitoringSamples {
                                 moves,
                                 List.of("A broker is down."))),
                 new Sample(
-                        new DescribeUsage(),
+                        new DescribeUsage(0),
                         new DescribeUsage.Result(
                                 "1.0",
                                 Duration.ofDays(400),
@@ -46,7 +46,9 @@ final class MonitoringSamples {
                                 List.of(new DescribeUsage.Log(Samples.SECOND, 1, 2, BIG, true)),
                                 Map.of("orders", TRAFFIC),
                                 List.of(new DescribeUsage.Group(
-                                        "größe-€", GroupState.STABLE, 2, Map.of(Samples.FIRST, BIG))))),
+                                        "größe-€", GroupState.STABLE, 2, Map.of(Samples.FIRST, BIG))),
+                                0,
+                                false)),
                 new Sample(
                         new AlterLogLevels(Map.of("root", "debug"), true),
                         new AlterLogLevels.Result(Map.of("root", "info"))));

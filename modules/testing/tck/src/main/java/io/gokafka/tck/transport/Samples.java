@@ -35,7 +35,8 @@ final class Samples {
             2,
             Map.of("grpc", new HostPort("10.0.0.2", 9092), BrokerInfo.HTTP, new HostPort("::1", 8080)),
             true,
-            true);
+            true,
+            Optional.empty());
     static final TopicPartition FIRST = new TopicPartition("orders", 0);
     static final TopicPartition SECOND = new TopicPartition("größe-€", 7);
     static final Metadata.Topic TOPIC = new Metadata.Topic(
@@ -45,7 +46,8 @@ final class Samples {
             Map.of("retention.ms", "1000"),
             List.of(
                     new Metadata.Partition(0, Optional.of(NODE1), 5, List.of(NODE1, NODE2), List.of(NODE2)),
-                    new Metadata.Partition(1, Optional.empty(), 0, List.of(), List.of())));
+                    new Metadata.Partition(1, Optional.empty(), 0, List.of(), List.of())),
+            0);
 
     private Samples() {}
 

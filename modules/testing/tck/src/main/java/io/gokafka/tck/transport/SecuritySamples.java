@@ -44,7 +44,7 @@ final class SecuritySamples {
                         new DescribeRevocations(), new DescribeRevocations.Result(List.of(READ), List.of("billing"))),
                 new Sample(new DescribeAcls(AclFilter.of(READ)), new DescribeAcls.Result(List.of(READ, DENY))),
                 new Sample(
-                        new CheckAccess("billing", "10.0.0.1", Right.group(Operation.DELETE, "g")),
+                        new CheckAccess("billing", "10.0.0.1", Right.group(Operation.DELETE, "g"), List.of()),
                         new CheckAccess.Result(true, "by a rule")),
                 new Sample(
                         new AlterUser(
@@ -53,8 +53,8 @@ final class SecuritySamples {
                 new Sample(new AlterUser("billing", List.of(), List.of(), Optional.empty()), new AlterUser.Result()),
                 new Sample(
                         new DescribeUsers(),
-                        new DescribeUsers.Result(
-                                List.of(new DescribeUsers.User("admin", Map.of(ScramMechanism.SHA_256, 4096), true)))),
+                        new DescribeUsers.Result(List.of(new DescribeUsers.User(
+                                "admin", Map.of(ScramMechanism.SHA_256, 4096), true, Map.of())))),
                 new Sample(
                         new AlterQuotas(
                                 USER,

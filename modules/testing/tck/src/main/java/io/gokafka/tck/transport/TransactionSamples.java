@@ -96,7 +96,8 @@ final class TransactionSamples {
                                 0,
                                 LogSlice.of(Samples.batch("one").buffer()),
                                 0,
-                                List.of(new AbortedTransaction(BIG, 3), new AbortedTransaction(0, 0)))))),
+                                List.of(new AbortedTransaction(BIG, 3), new AbortedTransaction(0, 0)),
+                                Optional.empty())))),
                 new Sample(
                         new ListOffsets("orders", 7, new ListOffsets.Query.Latest(), 3, Isolation.READ_COMMITTED),
                         new ListOffsets.Result(BIG, -1)),
@@ -131,7 +132,7 @@ final class TransactionSamples {
                         Optional.empty(),
                         Map.of(Samples.FIRST, CommittedOffset.of(4)),
                         Optional.of(new CommitOffsets.InTransaction(new TransactionRef(NAME, joins), PRODUCER))),
-                new CommitOffsets.Result());
+                new CommitOffsets.Result(Map.of()));
     }
 
     private static List<Sample> describing() {
@@ -143,10 +144,12 @@ final class TransactionSamples {
                                 new DescribeProducers.Producer(0, (short) 0, 0, 0, 5, BIG)))),
                 new Sample(
                         new ListTransactions(),
-                        new ListTransactions.Result(Arrays.stream(TransactionState.values())
-                                .map(state -> new ListTransactions.Transaction(
-                                        "t-" + state, BIG, state, state == TransactionState.ONGOING ? BIG : -1))
-                                .toList())),
+                        new ListTransactions.Result(
+                                Arrays.stream(TransactionState.values())
+                                        .map(state -> new ListTransactions.Transaction(
+                                                "t-" + state, BIG, state, state == TransactionState.ONGOING ? BIG : -1))
+                                        .toList(),
+                                0)),
                 new Sample(
                         new DescribeTransaction(NAME),
                         new DescribeTransaction.Result(

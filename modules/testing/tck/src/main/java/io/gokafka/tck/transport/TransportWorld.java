@@ -8,10 +8,13 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -46,7 +49,14 @@ final class TransportWorld implements AutoCloseable {
 
     Transport startAnother(HostPort address) {
         Settings settings = new Settings(subject.listenAt(address));
-        return subject.server().start(new TransportContext(broker, settings, MAX_REQUEST_BYTES));
+        return subject.server()
+                .start(new TransportContext(
+                        broker,
+                        settings,
+                        MAX_REQUEST_BYTES,
+                        TopicDirectory.EMPTY,
+                        Security.OFF,
+                        InstantSource.system()));
     }
 
     Transport transport() {

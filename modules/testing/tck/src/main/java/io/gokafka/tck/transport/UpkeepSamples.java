@@ -29,8 +29,8 @@ final class UpkeepSamples {
                 new Sample(
                         new DescribeProducers("größe-€", 7),
                         new DescribeProducers.Result(List.of(
-                                new DescribeProducers.Producer(BIG, Short.MAX_VALUE, Integer.MAX_VALUE, BIG),
-                                new DescribeProducers.Producer(0, (short) 0, -1, -1)))),
+                                new DescribeProducers.Producer(BIG, Short.MAX_VALUE, Integer.MAX_VALUE, BIG, -1, -1),
+                                new DescribeProducers.Producer(0, (short) 0, -1, -1, -1, -1)))),
                 new Sample(new DescribeProducers("orders", 0), new DescribeProducers.Result(List.of())),
                 new Sample(
                         new DescribeLogs(Optional.of(Set.of(Samples.FIRST, Samples.SECOND))),

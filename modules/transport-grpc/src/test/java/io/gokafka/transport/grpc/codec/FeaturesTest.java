@@ -29,7 +29,8 @@ final class FeaturesTest {
                 0,
                 0,
                 0,
-                List.of(new Feature(Feature.LEVEL, 0, 3, 2), new Feature("group.version", 1, 1, 1)));
+                List.of(new Feature(Feature.LEVEL, 0, 3, 2), new Feature("group.version", 1, 1, 1)),
+                List.of());
         var mapping = new DerivedMapping<>(DescribeBroker.class, ClusterGrpc.getDescribeBrokerMethod());
         var message = mapping.writeResponse(told);
         assertEquals(told, mapping.readResponse(message));
@@ -39,7 +40,8 @@ final class FeaturesTest {
 
     @Test
     void aBrokerThatJoinsSaysWhatItKnows() {
-        JoinCluster request = new JoinCluster(ID, new UUID(1, 2), Map.of(), Optional.empty(), 3);
+        JoinCluster request =
+                new JoinCluster(ID, new UUID(1, 2), Map.of(), Optional.empty(), 3, Optional.empty(), Optional.empty());
         var mapping = new DerivedMapping<>(JoinCluster.class, ClusterGrpc.getJoinClusterMethod());
         var message = mapping.write(request);
         assertEquals(request, mapping.read(message));

@@ -52,7 +52,7 @@ final class ReleasedBytesTest {
     @Test
     void topics() {
         var partition = new Metadata.Partition(0, Optional.of(A), 5, List.of(A, B), List.of(B));
-        var topic = new Metadata.Topic("t", new UUID(1, 2), 2, Map.of("k", "v"), List.of(partition));
+        var topic = new Metadata.Topic("t", new UUID(1, 2), 2, Map.of("k", "v"), List.of(partition), 0);
         check(
                 new CreateTopic("t", 1, 2, Map.of("k", "v"), true, List.of(List.of(A, B), List.of())),
                 "0a01741001180222060a016b120176280132060a01610a01623200",
@@ -71,7 +71,7 @@ final class ReleasedBytesTest {
         check(
                 new ListOffsets("t", 3, new ListOffsets.Query.Latest()),
                 "0a017410031802",
-                new ListOffsets.Result(9, -1, -1, false),
+                new ListOffsets.Result(9, -1, -1, false, List.of()),
                 "080910ffffffffffffffffff012001");
         var idle = new DescribeProducers.Producer(7, (short) 2, 4, 5, -1, -1);
         var open = new DescribeProducers.Producer(8, (short) 2, 4, 5, 0, 0);
@@ -134,7 +134,7 @@ final class ReleasedBytesTest {
                 new AlterAcls.Result(List.of()),
                 "");
         check(
-                new CheckAccess("ann", "*", Right.group(Operation.READ, "g")),
+                new CheckAccess("ann", "*", Right.group(Operation.READ, "g"), List.of()),
                 "0a03616e6e12012a1a0452454144220547524f55502a0167",
                 new CheckAccess.Result(true, "r"),
                 "0801120172");

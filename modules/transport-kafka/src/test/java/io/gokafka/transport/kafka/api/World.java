@@ -35,11 +35,12 @@ public final class World {
             ORDERS_ID,
             3,
             Map.of("retention.ms", "5000"),
-            List.of(partition(0, Optional.of(ONE.id()), 4), partition(1, Optional.empty(), 0)));
+            List.of(partition(0, Optional.of(ONE.id()), 4), partition(1, Optional.empty(), 0)),
+            0);
 
     /** The topic of offsets, as clients see it. */
     public static final Metadata.Topic OFFSETS = new Metadata.Topic(
-            "__consumer_offsets", new UUID(1, 2), 3, Map.of(), List.of(partition(0, Optional.of(TWO.id()), 9)));
+            "__consumer_offsets", new UUID(1, 2), 3, Map.of(), List.of(partition(0, Optional.of(TWO.id()), 9)), 0);
 
     /** Finds both topics. */
     public static final TopicDirectory TOPICS = new TopicDirectory() {
@@ -70,7 +71,7 @@ public final class World {
     /** What the second broker says of the topic of orders when it sees nobody else. */
     public static Metadata.Result cutOff(Optional<BrokerId> leaderOfOrders) {
         Metadata.Topic orders =
-                new Metadata.Topic("orders", ORDERS_ID, 3, Map.of(), List.of(partition(0, leaderOfOrders, 4)));
+                new Metadata.Topic("orders", ORDERS_ID, 3, Map.of(), List.of(partition(0, leaderOfOrders, 4)), 0);
         return new Metadata.Result(
                 "cluster",
                 List.of(broker("one", 1, false), TWO, THREE),
@@ -93,7 +94,8 @@ public final class World {
                 List.of(ONE.id()),
                 topics,
                 unknown(question.topics(), name -> TOPICS.find(name).isPresent(), ErrorCode.UNKNOWN_TOPIC),
-                unknown(question.topicIds(), id -> TOPICS.find(id).isPresent(), ErrorCode.UNKNOWN_TOPIC_ID));
+                unknown(question.topicIds(), id -> TOPICS.find(id).isPresent(), ErrorCode.UNKNOWN_TOPIC_ID),
+                "");
     }
 
     private static <K> Map<K, Failure> unknown(List<K> keys, Predicate<K> known, ErrorCode code) {

@@ -96,7 +96,7 @@ class MetadataApiTest {
     void leaderThatCannotBeReachedIsNone() {
         Metadata.Partition partition =
                 new Metadata.Partition(0, Optional.of(World.THREE.id()), 7, List.of(World.THREE.id()), List.of());
-        Metadata.Topic topic = new Metadata.Topic("t", new UUID(1, 1), 1, Map.of(), List.of(partition));
+        Metadata.Topic topic = new Metadata.Topic("t", new UUID(1, 1), 1, Map.of(), List.of(partition), 0);
         broker.with(
                 Metadata.class,
                 _ -> new Metadata.Result(

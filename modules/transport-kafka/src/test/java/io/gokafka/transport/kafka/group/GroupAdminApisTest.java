@@ -145,7 +145,7 @@ class GroupAdminApisTest {
                 _ -> new ListGroups.Result(List.of(
                         new ListGroups.Group("a", GroupState.STABLE, 1, GroupType.CLASSIC, "consumer"),
                         new ListGroups.Group("b", GroupState.COMPLETING_REBALANCE, 1, GroupType.CLASSIC, "consumer"),
-                        new ListGroups.Group("c", GroupState.STABLE, 1))));
+                        new ListGroups.Group("c", GroupState.STABLE, 1, GroupType.CONSUMER, "consumer"))));
 
         assertEquals(List.of("a", "b", "c"), list(List.of(), List.of()));
         assertEquals(List.of("a", "c"), list(List.of("stable"), List.of()));

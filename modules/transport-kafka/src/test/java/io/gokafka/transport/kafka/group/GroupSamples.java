@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -130,10 +131,11 @@ final class GroupSamples {
     static Asked broker() {
         return new Asked()
                 .with(FindCoordinator.class, _ -> new FindCoordinator.Result(World.TWO))
-                .with(CommitOffsets.class, _ -> new CommitOffsets.Result())
+                .with(CommitOffsets.class, _ -> new CommitOffsets.Result(Map.of()))
                 .with(
                         FetchOffsets.class,
-                        _ -> new FetchOffsets.Result(Map.of(FIRST, new CommittedOffset(1L << 40, "note", 12, 4))))
+                        _ -> new FetchOffsets.Result(
+                                Map.of(FIRST, new CommittedOffset(1L << 40, "note", 12, 4)), Set.of()))
                 .with(DeleteOffsets.class, _ -> new DeleteOffsets.Result(Map.of()))
                 .with(
                         JoinGroup.class,
@@ -171,7 +173,24 @@ final class GroupSamples {
                 .with(
                         DescribeShareOffsets.class,
                         _ -> new DescribeShareOffsets.Result(
-                                List.of(new QueueFigures(WORKERS, "orders", 0, 3, 4, 5, 0, 0, 0, 0, -1)), Map.of()))
+                                List.of(new QueueFigures(
+                                        WORKERS,
+                                        "orders",
+                                        0,
+                                        3,
+                                        4,
+                                        5,
+                                        0,
+                                        0,
+                                        0,
+                                        0,
+                                        -1,
+                                        -1,
+                                        -1,
+                                        -1,
+                                        false,
+                                        Optional.empty())),
+                                Map.of()))
                 .with(AlterShareOffsets.class, _ -> new AlterShareOffsets.Result(Map.of()))
                 .with(DeleteShareOffsets.class, _ -> new DeleteShareOffsets.Result(Map.of()))
                 .with(
@@ -209,7 +228,10 @@ final class GroupSamples {
                 GroupState.RECONCILING,
                 7,
                 List.of(new DescribeGroup.Member(
-                        "m", "client", "/192.0.2.1", 6, List.of("orders"), List.of(FIRST), details)));
+                        "m", "client", "/192.0.2.1", 6, List.of("orders"), List.of(FIRST), details)),
+                GroupType.CONSUMER,
+                "consumer",
+                "uniform");
     }
 
     private static OffsetCommitRequestData offsetCommit(short version) {

@@ -104,7 +104,7 @@ class OffsetFetchApiTest {
             if (request.group().equals("lost")) {
                 throw new RequestException(ErrorCode.UNKNOWN_GROUP, "there is none");
             }
-            return new FetchOffsets.Result(Map.of());
+            return new FetchOffsets.Result(Map.of(), Set.of());
         });
         List<OffsetFetchResponseGroup> groups =
                 fetch(many(group("readers"), group("lost")), 9).groups();
@@ -155,11 +155,13 @@ class OffsetFetchApiTest {
     void allTopicsByIdsLeaveOutThoseThatAreGone() {
         broker.with(
                 FetchOffsets.class,
-                _ -> new FetchOffsets.Result(Map.of(
-                        GroupSamples.FIRST,
-                        CommittedOffset.of(1),
-                        new TopicPartition("lost", 0),
-                        CommittedOffset.of(2))));
+                _ -> new FetchOffsets.Result(
+                        Map.of(
+                                GroupSamples.FIRST,
+                                CommittedOffset.of(1),
+                                new TopicPartition("lost", 0),
+                                CommittedOffset.of(2)),
+                        Set.of()));
         List<OffsetFetchResponseTopics> byId =
                 fetch(many(group("g").setTopics(null)), 10).groups().getFirst().topics();
         List<OffsetFetchResponseTopics> byName =

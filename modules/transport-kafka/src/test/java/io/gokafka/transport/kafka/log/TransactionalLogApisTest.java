@@ -111,7 +111,8 @@ class TransactionalLogApisTest {
                         6,
                         Stream.of(new AbortedTransaction(1L << 33, 3))
                                 .filter(_ -> asked.isolation() == Isolation.READ_COMMITTED)
-                                .toList()))));
+                                .toList(),
+                        Optional.empty()))));
 
         FetchResponseData.PartitionData committed = fetch((byte) 1);
         assertEquals(6, committed.lastStableOffset());

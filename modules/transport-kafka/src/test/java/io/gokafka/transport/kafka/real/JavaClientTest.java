@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.transport.kafka.KafkaTransportProvider;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +54,13 @@ class JavaClientTest {
 
     private final SmallBroker broker = new SmallBroker(List.of("orders", "bills"));
     private final Transport transport = new KafkaTransportProvider()
-            .start(new TransportContext(broker, new Settings(Map.of("kafka-addr", "127.0.0.1:0")), 4 << 20, broker));
+            .start(new TransportContext(
+                    broker,
+                    new Settings(Map.of("kafka-addr", "127.0.0.1:0")),
+                    4 << 20,
+                    broker,
+                    Security.OFF,
+                    InstantSource.system()));
 
     JavaClientTest() {
         broker.listensAt(transport.advertisedAddress());

@@ -193,7 +193,8 @@ final class SmallBroker implements Requests, TopicDirectory {
                 IntStream.range(0, PARTITIONS)
                         .mapToObj(number ->
                                 new Metadata.Partition(number, Optional.of(SELF), TERM, List.of(SELF), List.of(SELF)))
-                        .toList());
+                        .toList(),
+                0);
     }
 
     @Override

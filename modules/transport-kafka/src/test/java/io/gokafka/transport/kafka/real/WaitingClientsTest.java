@@ -18,10 +18,12 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.transport.kafka.KafkaTransportProvider;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +97,12 @@ final class WaitingClientsTest {
         Outage outage = new Outage(new SmallBroker(List.of(TOPIC)), kind, code, new AtomicInteger());
         try (Transport transport = new KafkaTransportProvider()
                 .start(new TransportContext(
-                        outage, new Settings(Map.of("kafka-addr", "127.0.0.1:0")), 4 << 20, outage.broker()))) {
+                        outage,
+                        new Settings(Map.of("kafka-addr", "127.0.0.1:0")),
+                        4 << 20,
+                        outage.broker(),
+                        Security.OFF,
+                        InstantSource.system()))) {
             outage.broker().listensAt(transport.advertisedAddress());
             use(
                     kind,

@@ -23,10 +23,12 @@ class ListedTransactionsTest {
     private final Asked broker = TransactionSamples.broker()
             .with(
                     ListTransactions.class,
-                    _ -> new ListTransactions.Result(List.of(
-                            new Transaction("pay-1", 1, TransactionState.ONGOING, NOW - 5_000),
-                            new Transaction("pay-2", 2, TransactionState.COMMITTING, NOW - 9_000),
-                            new Transaction("repay-1", 3, TransactionState.ABORTED, -1))));
+                    _ -> new ListTransactions.Result(
+                            List.of(
+                                    new Transaction("pay-1", 1, TransactionState.ONGOING, NOW - 5_000),
+                                    new Transaction("pay-2", 2, TransactionState.COMMITTING, NOW - 9_000),
+                                    new Transaction("repay-1", 3, TransactionState.ABORTED, -1)),
+                            0));
 
     private ListTransactionsResponseData list(ListTransactionsRequestData request) {
         return Wire.call(ListTransactionsResponseData.class, new ListTransactionsApi(broker, () -> NOW), request, 2);

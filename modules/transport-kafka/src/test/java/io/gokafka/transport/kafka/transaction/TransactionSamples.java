@@ -82,7 +82,7 @@ final class TransactionSamples {
                                 Duration.ofSeconds(60),
                                 1L << 40,
                                 List.of(SECOND, new TopicPartition("bills", 0), FIRST)))
-                .with(ListTransactions.class, _ -> new ListTransactions.Result(List.of()));
+                .with(ListTransactions.class, _ -> new ListTransactions.Result(List.of(), 0));
     }
 
     static InitProducerIdRequestData initProducerId(short version) {

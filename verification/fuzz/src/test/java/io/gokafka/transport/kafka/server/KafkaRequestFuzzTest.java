@@ -52,8 +52,8 @@ class KafkaRequestFuzzTest {
             if (request instanceof Metadata metadata && metadata.topicIds().size() % 2 == 1) {
                 Map<UUID, Failure> unknown = new HashMap<>();
                 metadata.topicIds().forEach(id -> unknown.put(id, REFUSED));
-                return CompletableFuture.completedFuture((R)
-                        new Metadata.Result("c", List.of(), Optional.empty(), List.of(), List.of(), Map.of(), unknown));
+                return CompletableFuture.completedFuture((R) new Metadata.Result(
+                        "c", List.of(), Optional.empty(), List.of(), List.of(), Map.of(), unknown, ""));
             }
             return CompletableFuture.failedFuture(REFUSED.toException());
         }

@@ -12,6 +12,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.GroupState;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.group.config.GroupSettings;
@@ -205,7 +206,7 @@ final class GroupMembershipTest {
     void groupsAreListedAndDescribed() {
         world.join("a", "t");
         assertEquals(
-                List.of(new ListGroups.Group(GroupWorld.GROUP, GroupState.STABLE, 1)),
+                List.of(new ListGroups.Group(GroupWorld.GROUP, GroupState.STABLE, 1, GroupType.CONSUMER, "consumer")),
                 world.coordinator().list().join().groups());
         DescribeGroup.Member member = world.describe().members().getFirst();
         assertEquals(

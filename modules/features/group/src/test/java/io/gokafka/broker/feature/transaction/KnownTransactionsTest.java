@@ -97,7 +97,7 @@ final class KnownTransactionsTest {
     @Test
     void aCoordinatorWithoutAMajorityIsNotTakenForOneThatKnowsNothing() {
         coordinator().follow(Optional.empty());
-        listing = () -> CompletableFuture.completedFuture(new ListTransactions.Result(List.of()));
+        listing = () -> CompletableFuture.completedFuture(new ListTransactions.Result(List.of(), 0));
 
         assertEquals(Optional.empty(), partitions());
     }

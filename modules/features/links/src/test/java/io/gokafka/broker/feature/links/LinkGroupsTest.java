@@ -136,7 +136,8 @@ final class LinkGroupsTest {
                             .toString()
                             .contains("The source hides groups"));
 
-            LinkScope team = new LinkScope(List.of(FIRST.topic()), List.of(), List.of("team-*"), false, false, 0);
+            LinkScope team =
+                    new LinkScope(List.of(FIRST.topic()), List.of(), List.of("team-*"), false, false, 0, false, false);
             cluster.retry(new AlterLink(LINK, Optional.empty(), Optional.of(team), OptionalLong.empty()));
             Await.until(
                     "the topic is promoted",

@@ -339,7 +339,7 @@ final class LinkRequestsTest {
             assertContains("may not read", plan.obstacles());
             assertEquals(List.of("ann"), plan.users());
 
-            LinkScope scope = new LinkScope(List.of(TOPIC), List.of(), List.of(), false, true, 0);
+            LinkScope scope = new LinkScope(List.of(TOPIC), List.of(), List.of(), false, true, 0, false, false);
             cluster.ask(new AlterLink(LINK, Optional.empty(), Optional.of(scope), OptionalLong.empty()));
 
             Await.until(

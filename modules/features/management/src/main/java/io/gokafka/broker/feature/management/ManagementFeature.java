@@ -152,7 +152,7 @@ public final class ManagementFeature implements BrokerFeature {
                             context.find(LinksReport.class).orElse(List::of),
                             context.find(BackupsReport.class).orElse(Optional::empty),
                             context.find(TieringReport.class).orElse(List::of),
-                            context.find(QueueUsage.class).orElse(_ -> new DescribeQueues.Result(List.of())),
+                            context.find(QueueUsage.class).orElse(_ -> new DescribeQueues.Result(List.of(), 0, false)),
                             clock),
                     meters.isOn());
             context.addJob(collector.job());

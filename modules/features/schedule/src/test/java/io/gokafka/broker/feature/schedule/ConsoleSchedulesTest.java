@@ -11,6 +11,7 @@ import io.gokafka.broker.lifecycle.WholeBrokers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,8 +26,8 @@ final class ConsoleSchedulesTest {
         try (WholeBrokers cluster = new WholeBrokers(folder).startCluster(1, "console=loopback")) {
             cluster.retry(new CreateTopic(
                     "later", 2, 1, Map.of("cleanup.policy", "compact", "schedule.target", "mails"), false));
-            cluster.retry(new ListSchedules("later", 0, 0));
-            cluster.retry(new ListSchedules("later", 1, 0));
+            cluster.retry(new ListSchedules("later", 0, 0, 0, 0, Optional.empty()));
+            cluster.retry(new ListSchedules("later", 1, 0, 0, 0, Optional.empty()));
             cluster.console()
                     .json(
                             "POST topics/later/records",

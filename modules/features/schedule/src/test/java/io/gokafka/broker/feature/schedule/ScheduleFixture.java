@@ -199,7 +199,7 @@ abstract class ScheduleFixture {
     }
 
     ListSchedules.Result list() {
-        return ask(new ListSchedules(later, 0, 100));
+        return ask(new ListSchedules(later, 0, 0, 0, 100, Optional.empty()));
     }
 
     List<String> waitingKeys() {

@@ -6,6 +6,7 @@ import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.tck.consensus.Await;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ final class ScheduleStopTest extends ScheduleFixture {
         Await.until(
                 "the stop",
                 () -> Await.result(kernel.router()
-                        .submit(new ListSchedules(later, 0, 0), RequestContext.LOCAL)
+                        .submit(new ListSchedules(later, 0, 0, 0, 0, Optional.empty()), RequestContext.LOCAL)
                         .handle((_, refusal) -> refusal != null)));
         stopping.complete(null);
         stop();

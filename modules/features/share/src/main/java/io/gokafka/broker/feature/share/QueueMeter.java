@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
  */
 final class QueueMeter {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Measure UNKNOWN = new Measure(-1, -1, -1, -1);
+    private static final Measure UNKNOWN = new Measure(-1, -1, -1, -1, -1, -1, -1, Optional.empty());
     private static final int MAX_QUEUES_PER_REQUEST = 2_000;
 
     /** The search for the oldest record skips at most this many markers. */

@@ -86,7 +86,7 @@ final class ShareCodec {
             case OPENED -> new ShareRecord.Opened(key(in), in.number(), in.number(), origin(in));
             case WRITTEN ->
                 new ShareRecord.Written(
-                        new Write(key(in), in.number(), in.number(), ranges(in), in.number(), in.number()));
+                        new Write(key(in), in.number(), in.number(), ranges(in), in.number(), in.number(), 0, 0));
             case WRITTEN_WITH_LOSSES ->
                 new ShareRecord.Written(new Write(
                         key(in),

@@ -119,7 +119,24 @@ final class ShareOffsets {
         Map<TopicPartition, QueueFigures> stats = new TreeMap<>();
         named.orElse(Set.of())
                 .forEach(each -> stats.put(
-                        each, new QueueFigures(group, each.topic(), each.partition(), -1, -1, -1, -1, -1, -1, -1, -1)));
+                        each,
+                        new QueueFigures(
+                                group,
+                                each.topic(),
+                                each.partition(),
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                -1,
+                                false,
+                                Optional.empty())));
         meter.stats(wanted).forEach(each -> stats.put(new TopicPartition(each.topic(), each.partition()), each));
         return new DescribeShareOffsets.Result(List.copyOf(stats.values()), Map.of());
     }

@@ -42,8 +42,11 @@ final class QueueDeliveryTest extends QueueFixture {
         assertEquals(Optional.of(ErrorCode.INVALID_RECORD_STATE), ann.acknowledge(3, ACCEPT));
 
         QueueFigures stats = stats();
-        assertEquals(new QueueFigures(GROUP, TOPIC, 0, 2, stats.term(), 3, 1, 1, 1, 0, 2000, 0, 1, 0), stats);
-        assertEquals(List.of(stats), ask(new DescribeQueues()).partitions());
+        assertEquals(
+                new QueueFigures(
+                        GROUP, TOPIC, 0, 2, stats.term(), 3, 1, 1, 1, 0, 2000, 0, 1, 0, false, Optional.empty()),
+                stats);
+        assertEquals(List.of(stats), ask(new DescribeQueues(0)).partitions());
         assertEquals(List.of("c#2", "e#1"), bob.receive(9));
     }
 
@@ -98,7 +101,7 @@ final class QueueDeliveryTest extends QueueFixture {
         produce("a");
         ann.receive(1);
         List<PartitionAcknowledgements> accept =
-                List.of(new PartitionAcknowledgements(PARTITION, List.of(new Acknowledgement(0, 0, ACCEPT))));
+                List.of(new PartitionAcknowledgements(PARTITION, List.of(new Acknowledgement(0, 0, List.of(ACCEPT)))));
         ShareFetch fetch =
                 new ShareFetch(GROUP, "ann", 1, accept, List.of(), LONG, 1, 1, ShareFetch.AcquireMode.RECORD_LIMIT);
         ShareFetch.Result result = assertTimeout(LONG.dividedBy(2), () -> ask(fetch));

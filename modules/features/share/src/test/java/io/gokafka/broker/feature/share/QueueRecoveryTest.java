@@ -24,7 +24,7 @@ final class QueueRecoveryTest extends QueueFixture {
         ShareState state = ask(new ListShareStates(GROUP)).states().getFirst();
         List<ShareState.Range> finished = List.of(new ShareState.Range(0, 2, ShareState.Stage.FINISHED, 1, 0));
         ask(new WriteShareStates(
-                List.of(new WriteShareStates.Write(state.key(), state.epoch(), state.term(), finished, 0, 0))));
+                List.of(new WriteShareStates.Write(state.key(), state.epoch(), state.term(), finished, 0, 0, 0, 0))));
         assertEquals(3, ask(new ListShareStates(GROUP)).states().getFirst().startOffset());
         recoverAndProduce();
         assertEquals(List.of("b#1", "c#1", "d#1"), received());

@@ -41,7 +41,7 @@ final class QueueRefusalsTest extends QueueFixture {
                 GROUP,
                 "ann",
                 2,
-                List.of(new PartitionAcknowledgements(byId, List.of(new Acknowledgement(0, 0, ACCEPT)))));
+                List.of(new PartitionAcknowledgements(byId, List.of(new Acknowledgement(0, 0, List.of(ACCEPT))))));
         assertEquals(
                 Optional.of(ErrorCode.TOPIC_DENIED),
                 Await.result(world.router.submit(accept, withoutRights))
@@ -55,7 +55,7 @@ final class QueueRefusalsTest extends QueueFixture {
     @Test
     void badRequestsAreRefused() {
         List<PartitionAcknowledgements> acknowledged =
-                List.of(new PartitionAcknowledgements(PARTITION, List.of(new Acknowledgement(0, 0, ACCEPT))));
+                List.of(new PartitionAcknowledgements(PARTITION, List.of(new Acknowledgement(0, 0, List.of(ACCEPT)))));
         ShareFetch.AcquireMode mode = ShareFetch.AcquireMode.RECORD_LIMIT;
         assertRefused(
                 ErrorCode.INVALID_REQUEST, new ShareFetch(GROUP, "ann", 0, acknowledged, List.of(), LONG, 1, 1, mode));
@@ -64,7 +64,7 @@ final class QueueRefusalsTest extends QueueFixture {
                 ErrorCode.INVALID_REQUEST, new ShareFetch(GROUP, "ann", 0, List.of(), List.of(), LONG, 1, -1, mode));
         assertRefused(ErrorCode.INVALID_GROUP, new ShareFetch("", "ann", 0, List.of(), List.of(), LONG, 1, 1, mode));
         assertRefused(ErrorCode.INVALID_SHARE_SESSION_EPOCH, new ShareAcknowledge(GROUP, "ann", 0, acknowledged));
-        Write backwards = new Write(Moments.KEY, 1, 1, List.of(new Range(5, 4, Stage.FINISHED, 0, 0)), 0, 0);
+        Write backwards = new Write(Moments.KEY, 1, 1, List.of(new Range(5, 4, Stage.FINISHED, 0, 0)), 0, 0, 0, 0);
         assertRefused(ErrorCode.INVALID_REQUEST, new WriteShareStates(List.of(backwards)));
         ShareFetch.Result unknown = Await.result(new Member("cy", new SharedPartition("none", 0)).fetch(1, LONG));
         assertEquals(

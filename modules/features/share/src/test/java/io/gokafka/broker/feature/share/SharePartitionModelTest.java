@@ -215,7 +215,7 @@ final class SharePartitionModelTest {
         }
 
         private void send(SharePartition.Change change) {
-            Write write = new Write(Moments.KEY, 1, term, change.ranges(), partition.retried(), partition.dead());
+            Write write = new Write(Moments.KEY, 1, term, change.ranges(), partition.retried(), partition.dead(), 0, 0);
             unanswered.add(new Sent(write, change));
             everSent.add(write);
         }

@@ -44,35 +44,39 @@ final class SharePartitionTest {
     void onlyTheHolderAcknowledgesAndARefusalChangesNothing() {
         acquire("a", 10, true);
         acquire("b", 10, true);
-        assertRefused(ErrorCode.INVALID_RECORD_STATE, "b", new Acknowledgement(0, 0, ACCEPT));
+        assertRefused(ErrorCode.INVALID_RECORD_STATE, "b", new Acknowledgement(0, 0, List.of(ACCEPT)));
         assertRefused(
                 ErrorCode.INVALID_RECORD_STATE,
                 "a",
-                new Acknowledgement(0, 4, ACCEPT),
-                new Acknowledgement(9, 10, ACCEPT));
-        assertRefused(ErrorCode.INVALID_RECORD_STATE, "b", new Acknowledgement(10, 20, ACCEPT));
+                new Acknowledgement(0, 4, List.of(ACCEPT)),
+                new Acknowledgement(9, 10, List.of(ACCEPT)));
+        assertRefused(ErrorCode.INVALID_RECORD_STATE, "b", new Acknowledgement(10, 20, List.of(ACCEPT)));
         assertEquals(20, partition.locked());
         acknowledge("a", 0, 9, ACCEPT);
-        assertRefused(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(0, 0, ACCEPT));
+        assertRefused(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(0, 0, List.of(ACCEPT)));
     }
 
     @Test
     void malformedAcknowledgementsAreRefused() {
         acquire("a", 10, true);
-        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(-1, 0, ACCEPT));
-        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(3, 2, ACCEPT));
-        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(0, Long.MAX_VALUE, ACCEPT));
+        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(-1, 0, List.of(ACCEPT)));
+        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(3, 2, List.of(ACCEPT)));
+        assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(0, Long.MAX_VALUE, List.of(ACCEPT)));
         assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(0, 2, List.of()));
         assertRefused(ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(0, 2, List.of(ACCEPT, REJECT)));
         assertRefused(
-                ErrorCode.INVALID_REQUEST, "a", new Acknowledgement(0, 2, ACCEPT), new Acknowledgement(2, 3, ACCEPT));
+                ErrorCode.INVALID_REQUEST,
+                "a",
+                new Acknowledgement(0, 2, List.of(ACCEPT)),
+                new Acknowledgement(2, 3, List.of(ACCEPT)));
     }
 
     @Test
     void aReleasedRecordComesAgainOnlyOnceTheReleaseIsStored() {
         logEnd = 10;
         acquire("a", 10, true);
-        SharePartition.Change change = partition.acknowledge("a", List.of(new Acknowledgement(3, 3, RELEASE)), now());
+        SharePartition.Change change =
+                partition.acknowledge("a", List.of(new Acknowledgement(3, 3, List.of(RELEASE))), now());
         assertEquals(List.of(), acquire("b", 10, true));
         store(change);
         assertEquals(List.of(new Acquired(3, 3, 2)), acquire("b", 10, true));
@@ -85,7 +89,7 @@ final class SharePartitionTest {
         acknowledge("a", 0, 0, ACCEPT);
         SharePartition.Change expired = partition.expire(now());
         assertEquals(List.of(new Range(1, 1, Stage.AVAILABLE, 1, 0)), expired.ranges());
-        assertRefused(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(1, 1, ACCEPT));
+        assertRefused(ErrorCode.INVALID_RECORD_STATE, "a", new Acknowledgement(1, 1, List.of(ACCEPT)));
     }
 
     @Test
@@ -224,7 +228,7 @@ final class SharePartitionTest {
     }
 
     private void acknowledge(String member, long first, long last, AcknowledgeType type) {
-        store(partition.acknowledge(member, List.of(new Acknowledgement(first, last, type)), now()));
+        store(partition.acknowledge(member, List.of(new Acknowledgement(first, last, List.of(type))), now()));
     }
 
     private void assertRefused(ErrorCode code, String member, Acknowledgement... given) {
@@ -235,7 +239,7 @@ final class SharePartitionTest {
     }
 
     private void store(SharePartition.Change change) {
-        stored.merge(new Write(Moments.KEY, 1, 1, change.ranges(), partition.retried(), partition.dead()));
+        stored.merge(new Write(Moments.KEY, 1, 1, change.ranges(), partition.retried(), partition.dead(), 0, 0));
         partition.stored(change);
     }
 

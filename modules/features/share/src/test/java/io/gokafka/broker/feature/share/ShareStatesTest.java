@@ -139,7 +139,7 @@ final class ShareStatesTest {
     }
 
     private Write write(Range... ranges) {
-        return new Write(KEY, state().epoch(), state().term(), List.of(ranges), 5, 6);
+        return new Write(KEY, state().epoch(), state().term(), List.of(ranges), 5, 6, 0, 0);
     }
 
     private void replay(ShareRecord record) {

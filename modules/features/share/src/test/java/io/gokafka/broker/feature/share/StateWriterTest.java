@@ -51,8 +51,8 @@ final class StateWriterTest {
                 },
                 fault -> new RequestException(ErrorCode.INTERNAL, fault.toString()),
                 nanos::get);
-        Counted counted =
-                new Counted(new Write(Moments.KEY, 1, 1, List.of(), 0, 0), new AtomicInteger(), new AtomicInteger());
+        Counted counted = new Counted(
+                new Write(Moments.KEY, 1, 1, List.of(), 0, 0, 0, 0), new AtomicInteger(), new AtomicInteger());
         for (int sent : List.of(1, 2, 3)) {
             writer.add(counted);
             Await.until("the write is sent", () -> requests.get() == sent);
@@ -74,7 +74,7 @@ final class StateWriterTest {
     @Test
     void longNamesDoNotMakeARequestLarge() {
         String group = "g".repeat(32_000);
-        Write write = new Write(new ShareState.Key(group, Moments.KEY.topicId(), 0), 1, 1, List.of(), 0, 0);
+        Write write = new Write(new ShareState.Key(group, Moments.KEY.topicId(), 0), 1, 1, List.of(), 0, 0, 0, 0);
         CountDownLatch queued = new CountDownLatch(1);
         AtomicInteger mostWrites = new AtomicInteger();
         AtomicInteger settled = new AtomicInteger();

@@ -134,7 +134,7 @@ final class TransactionHandlers {
 
     private ListTransactions.Result list(ListTransactions request, RequestContext context) throws InterruptedException {
         if (!request.openOnly() && request.maxBytes() <= 0) {
-            return new ListTransactions.Result(listing.list(context));
+            return new ListTransactions.Result(listing.list(context), 0);
         }
         PartialListing partial = new PartialListing(request);
         var _ = coordinators.listAll(

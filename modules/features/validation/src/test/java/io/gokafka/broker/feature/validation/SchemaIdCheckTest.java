@@ -195,7 +195,11 @@ final class SchemaIdCheckTest {
 
     private static DescribeSchema.Result schema(int id, SchemaDefinition schema, String subject, boolean deleted) {
         return new DescribeSchema.Result(
-                id, schema, List.of(), List.of(new SchemaVersion(subject, 1, id, schema.type(), deleted, 0)));
+                id,
+                schema,
+                List.of(),
+                List.of(new SchemaVersion(subject, 1, id, schema.type(), deleted, 0, Optional.empty())),
+                Optional.empty());
     }
 
     private static byte[] framed(int id) {

@@ -119,7 +119,8 @@ final class Uploads {
                 log.tombstonesBelow(),
                 log.bytes(),
                 log.continues(),
-                0);
+                0,
+                Math.max(Math.max(log.start(), tieredEnd), 0));
     }
 
     private void listTiered(LogLeaders leaders, BrokerId broker, PinLogs.Noted log) throws InterruptedException {

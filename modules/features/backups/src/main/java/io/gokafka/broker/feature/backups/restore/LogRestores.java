@@ -190,7 +190,9 @@ public final class LogRestores {
                         led.partition().replica().log().bounds().endOffset(),
                         !led.partition().copy().hasOpenTransaction(),
                         "",
-                        false))
+                        false,
+                        0,
+                        Optional.empty()))
                 .toList();
     }
 

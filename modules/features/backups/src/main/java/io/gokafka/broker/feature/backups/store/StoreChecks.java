@@ -26,7 +26,7 @@ public final class StoreChecks {
      */
     public static void requireShared(ClusterCaller cluster, String store, Archive archive, String key)
             throws InterruptedException {
-        var _ = requireShared(cluster, new FindObject(store, key), archive.url());
+        var _ = requireShared(cluster, new FindObject(store, key, ""), archive.url());
     }
 
     /** The same for any {@link FindObject} request. Returns the brokers that found the object. */

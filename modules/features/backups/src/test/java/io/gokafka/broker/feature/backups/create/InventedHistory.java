@@ -71,7 +71,8 @@ final class InventedHistory implements ObjectStore, LogLeaders {
                         0,
                         isTiered ? 0 : (end - start) * objectBytes,
                         true,
-                        isTiered ? end : 0))
+                        isTiered ? end : 0,
+                        Math.max(start, isTiered ? end : 0)))
                 .toList();
     }
 

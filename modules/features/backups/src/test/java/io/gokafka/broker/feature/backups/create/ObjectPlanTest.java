@@ -26,7 +26,7 @@ final class ObjectPlanTest {
     }
 
     private static PinLogs.Noted log(long start, long end, long tombstonesBelow, long bytes, boolean continues) {
-        return new PinLogs.Noted(LOG.topic(), 0, start, end, tombstonesBelow, bytes, continues, 0);
+        return new PinLogs.Noted(LOG.topic(), 0, start, end, tombstonesBelow, bytes, continues, 0, Math.max(start, 0));
     }
 
     @Test

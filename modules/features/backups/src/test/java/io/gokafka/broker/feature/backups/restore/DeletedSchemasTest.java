@@ -8,6 +8,7 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ final class DeletedSchemasTest {
                                     Math.abs(id),
                                     SchemaDefinition.AVRO,
                                     id < 0,
-                                    0),
+                                    0,
+                                    Optional.empty()),
                             new SchemaDefinition(SchemaDefinition.AVRO, "\"int\""));
                 })
                 .toList();

@@ -76,7 +76,7 @@ final class MirrorWorld implements AutoCloseable {
                 LINK,
                 "old",
                 from,
-                new LinkScope(List.of("*"), List.of(), List.of(), false, false, 0),
+                new LinkScope(List.of("*"), List.of(), List.of(), false, false, 0, false, false),
                 isPaused,
                 bytesPerSecond);
         Await.result(broker.metadata.change(_ -> List.of(link)));

@@ -155,7 +155,15 @@ public final class StatsCollector {
     /** Only what the next poll needs stays in memory. */
     private static DescribeUsage.Result forRates(DescribeUsage.Result usage) {
         return new DescribeUsage.Result(
-                usage.version(), usage.uptime(), usage.disk(), List.of(), List.of(), usage.traffic(), List.of());
+                usage.version(),
+                usage.uptime(),
+                usage.disk(),
+                List.of(),
+                List.of(),
+                usage.traffic(),
+                List.of(),
+                0,
+                false);
     }
 
     private Readings read() throws InterruptedException {
@@ -189,7 +197,7 @@ public final class StatsCollector {
                         from.cluster().isReachable(broker.id()) && !broker.id().equals(from.self()))
                 .map(broker -> Thread.startVirtualThread(() -> ask(broker.id(), usage)))
                 .toList();
-        usage.put(from.self(), from.usage().describe(new DescribeUsage()));
+        usage.put(from.self(), from.usage().describe(new DescribeUsage(0)));
         for (Thread thread : asking) {
             thread.join();
         }

@@ -178,7 +178,8 @@ final class IncidentLogTest {
                 new UUID(0, 1),
                 3,
                 Map.of(),
-                IntStream.range(0, partitions).mapToObj(this::partition).toList());
+                IntStream.range(0, partitions).mapToObj(this::partition).toList(),
+                0);
     }
 
     private Metadata.Partition partition(int number) {

@@ -10,6 +10,7 @@ import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.TransactionState;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class ClientConcernsTest {
                 none.attention(),
                 none.balance(),
                 none.links(),
-                List.of(QueueSummary.of("workers", List.of(), 0)));
+                List.of(QueueSummary.of("workers", List.of(), 0)),
+                Optional.empty());
 
         assertEquals(status, ClientConcerns.added(status, List.of()));
     }

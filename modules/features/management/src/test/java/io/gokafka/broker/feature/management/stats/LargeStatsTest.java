@@ -54,7 +54,8 @@ final class LargeStatsTest {
                         Map.of(),
                         IntStream.range(0, PARTITIONS)
                                 .mapToObj(partition -> partition(number, partition, logs))
-                                .toList()))
+                                .toList(),
+                        0))
                 .toList();
         Map<BrokerId, DescribeUsage.Result> usage = new HashMap<>();
         logs.forEach((broker, own) -> usage.put(
@@ -66,7 +67,9 @@ final class LargeStatsTest {
                         List.of(),
                         own,
                         Map.of(),
-                        List.of())));
+                        List.of(),
+                        0,
+                        false)));
         List<BrokerInfo> brokers = BROKERS.stream()
                 .map(id -> new BrokerInfo(id, BROKERS.indexOf(id) + 1, Map.of(), true))
                 .toList();

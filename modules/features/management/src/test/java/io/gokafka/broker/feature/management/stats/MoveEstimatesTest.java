@@ -36,7 +36,7 @@ class MoveEstimatesTest {
                 .filter(p -> copied[p] < SIZES[p])
                 .mapToObj(p -> new Reassignment("t", p, BOTH, List.of(B), List.of()))
                 .toList();
-        clusterStats(new Metadata.Topic("t", new UUID(0, 1), 2, Map.of(), partitions), moves, true, copied);
+        clusterStats(new Metadata.Topic("t", new UUID(0, 1), 2, Map.of(), partitions, 0), moves, true, copied);
         return clusterStats.status().moves().stream()
                 .map(move -> move.secondsLeft().orElse(-1))
                 .toList();
@@ -57,7 +57,7 @@ class MoveEstimatesTest {
                 .mapToObj(p -> new DescribeUsage.Log(new TopicPartition("t", p), bytes[p], 0, 1, true))
                 .toList();
         return new DescribeUsage.Result(
-                "1", Duration.ZERO, new DescribeUsage.Disk(100, 50, 1), List.of(), logs, Map.of(), List.of());
+                "1", Duration.ZERO, new DescribeUsage.Disk(100, 50, 1), List.of(), logs, Map.of(), List.of(), 0, false);
     }
 
     @Test

@@ -50,7 +50,9 @@ class StatsBuilderTest {
                 List.of(),
                 List.of(new DescribeUsage.Log(ORDERS, 10 * end, 0, end, leads)),
                 Map.of("orders", new DescribeUsage.Traffic((double) end, 10.0 * end, 0)),
-                List.of(new DescribeUsage.Group("billing", GroupState.EMPTY, 0, Map.of(ORDERS, 40L))));
+                List.of(new DescribeUsage.Group("billing", GroupState.EMPTY, 0, Map.of(ORDERS, 40L))),
+                0,
+                false);
     }
 
     private static Readings readings(long time, List<Reassignment> moves, Map<BrokerId, DescribeUsage.Result> usage) {
@@ -61,7 +63,8 @@ class StatsBuilderTest {
                 new UUID(0, 1),
                 2,
                 Map.of(),
-                List.of(new Metadata.Partition(0, Optional.of(A), 1, both, alive)));
+                List.of(new Metadata.Partition(0, Optional.of(A), 1, both, alive)),
+                0);
         List<BrokerInfo> brokers = both.stream()
                 .map(id -> new BrokerInfo(id, both.indexOf(id) + 1, Map.of(), alive.contains(id)))
                 .toList();
@@ -90,7 +93,8 @@ class StatsBuilderTest {
                 new UUID(0, 2),
                 1,
                 Map.of(),
-                List.of(new Metadata.Partition(0, Optional.of(A), 1, List.of(A), List.of(A))));
+                List.of(new Metadata.Partition(0, Optional.of(A), 1, List.of(A), List.of(A))),
+                0);
         DescribeUsage.Result usage = new DescribeUsage.Result(
                 "1",
                 Duration.ZERO,
@@ -244,7 +248,7 @@ class StatsBuilderTest {
         return first(Map.of(
                 A,
                 new DescribeUsage.Result(
-                        "1", base.uptime(), base.disk(), List.of(), base.logs(), Map.of(), groups, omitted)));
+                        "1", base.uptime(), base.disk(), List.of(), base.logs(), Map.of(), groups, omitted, false)));
     }
 
     @Test

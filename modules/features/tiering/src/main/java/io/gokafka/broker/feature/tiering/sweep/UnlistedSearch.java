@@ -56,7 +56,7 @@ public final class UnlistedSearch {
         if (!request.agrees()
                 && request.storedObjects() == list.objectCount()
                 && (request.storedDigest() == 0 || request.storedDigest() == ObjectCount.digestOf(list))) {
-            return new FindUnlistedObjects.Result(List.of(), false);
+            return new FindUnlistedObjects.Result(List.of(), false, 0, Optional.empty());
         }
         ListComparison comparison = compare(
                 new ObjectClassifier(list, logStart, term, terms, Agreement.read(store, log)), request.agrees());
