@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 /** The largest and oddest requests: some just within the limits, and some far beyond them. They are made once. Immutable. */
 final class OddRequests {
     private static final List<String> MILLION = Collections.nCopies(1_000_000, "a");
-    private static final List<String> COLLIDING = IntStream.range(0, PortLimits.PARTS_WITHOUT_RIGHTS)
+    private static final List<String> COLLIDING = IntStream.range(0, PortLimits.PARTS_WITHOUT_PERMISSIONS)
             .mapToObj(OddRequests::withOneHashCode)
             .toList();
 

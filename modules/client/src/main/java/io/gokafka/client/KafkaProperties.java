@@ -2,7 +2,7 @@ package io.gokafka.client;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.InvalidTextException;
@@ -41,7 +41,7 @@ record KafkaProperties(Path file, Properties values) {
         Properties values = new Properties();
         try {
             values.load(new StringReader(withJavaEscapes(
-                    text(file).lines().map(ValueSlips::withBareKey).collect(Collectors.joining("\n")))));
+                    text(file).lines().map(ValueMistakes::withBareKey).collect(Collectors.joining("\n")))));
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(file + " is not a valid properties file: " + e.getMessage());
         }
@@ -81,7 +81,7 @@ record KafkaProperties(Path file, Properties values) {
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new ConfigException("bootstrap.servers in " + file + ": "
-                    + ValueSlips.advice(list).orElse(e.getMessage()));
+                    + ValueMistakes.advice(list).orElse(e.getMessage()));
         }
     }
 

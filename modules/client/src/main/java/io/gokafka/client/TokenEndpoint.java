@@ -1,7 +1,7 @@
 package io.gokafka.client;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.common.tls.KeyFile;
 import io.gokafka.common.tls.TlsContexts;
 import java.io.IOException;
@@ -44,7 +44,7 @@ record TokenEndpoint(KafkaProperties properties, String url, LongSupplier nanos)
         }
         throw failure("returned " + String.join(", and ", refusals)
                 + " instead of a token; check the URL, the client ID and secret, and the scope"
-                + ValueSlips.quotes(requests.getFirst().secret())
+                + ValueMistakes.quotes(requests.getFirst().secret())
                         .map("; "::concat)
                         .orElse(""));
     }

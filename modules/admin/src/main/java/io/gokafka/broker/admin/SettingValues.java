@@ -1,6 +1,6 @@
 package io.gokafka.broker.admin;
 
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.topic.TopicSetting;
@@ -53,9 +53,9 @@ public final class SettingValues {
     /** A warning if a topic or broker retention or size value is probably missing its unit. */
     public static Optional<String> doubt(String name, String value) {
         if (name.endsWith("retention.ms")) {
-            return ValueSlips.bareMillis(name, value);
+            return ValueMistakes.bareMillis(name, value);
         }
-        return name.endsWith("retention.bytes") ? ValueSlips.bareBytes(name, value) : Optional.empty();
+        return name.endsWith("retention.bytes") ? ValueMistakes.bareBytes(name, value) : Optional.empty();
     }
 
     /** Like {@link #ofTopic}, for a dynamic broker setting. */

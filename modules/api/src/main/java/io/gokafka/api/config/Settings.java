@@ -27,7 +27,7 @@ public record Settings(Map<String, String> values) {
         try {
             return key.parser().apply(text);
         } catch (IllegalArgumentException | ArithmeticException e) {
-            String reason = ValueSlips.advice(text).orElse(e.getMessage());
+            String reason = ValueMistakes.advice(text).orElse(e.getMessage());
             throw new ConfigException("invalid value '" + text + "' for setting '" + key.name() + "': " + reason
                     + "; allowed: " + key.allowed());
         }

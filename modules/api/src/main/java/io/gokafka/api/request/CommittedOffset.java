@@ -16,7 +16,7 @@ public record CommittedOffset(long offset, String metadata, long commitTime, lon
     }
 
     /** The lowest offset that may be stored. */
-    public static final long LOWEST = -2;
+    public static final long MIN_OFFSET = -2;
 
     /** The maximum length of the metadata, in characters. */
     public static final int MAX_METADATA = 4096;

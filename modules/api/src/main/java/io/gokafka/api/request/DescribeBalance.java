@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  */
 public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance.Result> {
     /** The maximum number of steps in a response. */
-    public static final int MOST_STEPS = 1_000;
+    public static final int MAX_STEPS = 1_000;
 
     @Override
     public Destination.AnyBroker destination() {
@@ -55,7 +55,7 @@ public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance
      * @param pinned the number of {@linkplain PinPartitions pinned} partitions
      * @param isRepairBlocked whether a repair is due but some or all of it cannot start
      * @param left what remains of the running plan; in a dry run, the whole new plan
-     * @param steps in a dry run, the first {@link #MOST_STEPS} steps of the plan
+     * @param steps in a dry run, the first {@link #MAX_STEPS} steps of the plan
      */
     public record Result(
             Mode mode,

@@ -29,7 +29,7 @@ public record Fetch(
     public static final long ANY_TERM = -1;
 
     /** A copy that fetches at most this many bytes. */
-    public Fetch atMost(int bytes) {
+    public Fetch withMaxBytes(int bytes) {
         return maxBytes <= bytes
                 ? this
                 : new Fetch(partitions, Math.min(minBytes, bytes), bytes, maxWait, anyReplica, isolation);

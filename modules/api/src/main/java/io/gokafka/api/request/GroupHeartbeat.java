@@ -33,7 +33,7 @@ public record GroupHeartbeat(
     public static final int LEAVE = -1;
 
     /** The epoch with which a static member leaves temporarily. Its partitions are not reassigned unless its session times out. */
-    public static final int LEAVE_FOR_A_MOMENT = -2;
+    public static final int LEAVE_TEMPORARILY = -2;
 
     /** A member without extras. */
     public GroupHeartbeat(

@@ -32,7 +32,7 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
     }
 
     /** Whether a consumer group stores a share group's redrive progress. */
-    public static boolean isKeptBy(String consumerGroup) {
+    public static boolean isProgressGroup(String consumerGroup) {
         return consumerGroup.endsWith(SUFFIX);
     }
 

@@ -50,7 +50,7 @@ public record ShareFetch(
     }
 
     /** A copy that fetches at most this many bytes. */
-    public ShareFetch atMost(int bytes) {
+    public ShareFetch withMaxBytes(int bytes) {
         return maxBytes <= bytes
                 ? this
                 : new ShareFetch(group, member, sessionEpoch, partitions, forgotten, maxWait, bytes, maxRecords, mode);

@@ -29,5 +29,5 @@ public interface Logins {
     Optional<Session> byCertificate(SSLSession tls, String remote);
 
     /** Logs, with rate limiting, that the transport itself rejected a client, for example after a failed handshake. Never blocks. */
-    void refused(String remote, String why);
+    void logRejection(String remote, String why);
 }

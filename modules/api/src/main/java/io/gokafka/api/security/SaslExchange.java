@@ -9,7 +9,7 @@ public interface SaslExchange {
      *
      * @return the message for the client; may be empty
      */
-    byte[] answer(byte[] message) throws InterruptedException;
+    byte[] respond(byte[] message) throws InterruptedException;
 
     /** The session, once the login is complete. */
     Optional<Session> session();

@@ -94,7 +94,7 @@ public record ScramCredential(
     }
 
     /** Whether this credential was derived from the password. A wrong password takes as long to check as the right one. */
-    public boolean isOf(String password) {
+    public boolean matches(String password) {
         return equals(ofSalted(mechanism, iterations, salt, mechanism.salted(password, salt, iterations)));
     }
 

@@ -28,9 +28,9 @@ public record Security(
         return mode == SecurityMode.REQUIRED;
     }
 
-    /** Like {@link Logins#refused}. */
-    public void refused(String remote, String why) {
-        logins.ifPresent(log -> log.refused(remote, why));
+    /** Like {@link Logins#logRejection}. */
+    public void logRejection(String remote, String why) {
+        logins.ifPresent(log -> log.logRejection(remote, why));
     }
 
     /** Logs a failed TLS handshake with its innermost reason, which says what is wrong with a certificate. */
@@ -39,6 +39,6 @@ public record Security(
         while (root.getCause() != null && root.getCause().getMessage() != null) {
             root = root.getCause();
         }
-        refused(remote, "the TLS handshake failed: " + root.getMessage());
+        logRejection(remote, "the TLS handshake failed: " + root.getMessage());
     }
 }

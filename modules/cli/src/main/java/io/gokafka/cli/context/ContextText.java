@@ -1,7 +1,7 @@
 package io.gokafka.cli.context;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class ContextText {
                 Matcher.quoteReplacement(Path.of("").toAbsolutePath().toString().replace('\\', '/') + "/");
         StringBuilder text = new StringBuilder();
         for (String line : properties.isPresent() ? TextFiles.readLines(properties.get()) : List.<String>of()) {
-            String setting = ValueSlips.withBareKey(line);
+            String setting = ValueMistakes.withBareKey(line);
             if (!ADDRESSES.matcher(setting).matches()) {
                 text.append(FILE.matcher(setting).replaceAll("$1" + here)).append('\n');
             }

@@ -1,7 +1,7 @@
 package io.gokafka.cli.manifest;
 
 import io.gokafka.api.config.Quantities;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.common.text.TerminalText;
 import java.util.List;
@@ -36,8 +36,8 @@ public final class LimitText {
     private static Optional<String> hint(PrefixLimit kind, String number) {
         return switch (kind) {
             case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Optional.empty();
-            case MAX_BYTES -> ValueSlips.bareBytes(kind.key(), number);
-            case MAX_RETENTION -> ValueSlips.bareMillis(kind.key(), number);
+            case MAX_BYTES -> ValueMistakes.bareBytes(kind.key(), number);
+            case MAX_RETENTION -> ValueMistakes.bareMillis(kind.key(), number);
         };
     }
 

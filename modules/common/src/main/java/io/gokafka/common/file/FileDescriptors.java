@@ -87,11 +87,11 @@ public final class FileDescriptors {
      *
      * @param wanted 1 or more
      */
-    public static int ofStorage(int wanted) {
-        return ofStorage(limit(), wanted);
+    public static int forStorage(int wanted) {
+        return forStorage(limit(), wanted);
     }
 
-    static int ofStorage(OptionalLong limit, int wanted) {
+    static int forStorage(OptionalLong limit, int wanted) {
         return share(limit, wanted, 4, MIN_FOR_STORAGE);
     }
 
@@ -120,7 +120,7 @@ public final class FileDescriptors {
 
     /** The number of connections that fit under a limit. */
     static int room(long limit, int quarters) {
-        long left = limit - Math.min(RESERVED + ofStorage(OptionalLong.of(limit), STORAGE), limit / 2);
+        long left = limit - Math.min(RESERVED + forStorage(OptionalLong.of(limit), STORAGE), limit / 2);
         return Math.clamp(left / 4 * quarters, 1, Integer.MAX_VALUE);
     }
 

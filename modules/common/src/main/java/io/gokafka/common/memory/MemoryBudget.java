@@ -49,7 +49,7 @@ public final class MemoryBudget {
     }
 
     /** Whether a thread is waiting, in which case holders should release what they can spare. */
-    public boolean isWanted() {
+    public boolean hasWaiters() {
         return firstWaiter.isLocked() || firstWaiter.hasQueuedThreads();
     }
 
@@ -66,7 +66,7 @@ public final class MemoryBudget {
      */
     public Reservation reserve(long bytes, Duration timeout) {
         try {
-            if (bytes == 0 || (!isWanted() && take(bytes, true)) || awaitRoom(bytes, timeout)) {
+            if (bytes == 0 || (!hasWaiters() && take(bytes, true)) || awaitRoom(bytes, timeout)) {
                 return new Reservation(this, bytes);
             }
         } catch (InterruptedException _) {
@@ -93,7 +93,7 @@ public final class MemoryBudget {
 
     /** Reserves bytes only if half of the budget would remain free and no thread is waiting. For callers that can make do with less. */
     public Optional<Reservation> reserveSpare(long bytes) {
-        return used() + bytes <= limit() / 2 && !isWanted() && tryTake(bytes)
+        return used() + bytes <= limit() / 2 && !hasWaiters() && tryTake(bytes)
                 ? Optional.of(new Reservation(this, bytes))
                 : Optional.empty();
     }
@@ -102,12 +102,12 @@ public final class MemoryBudget {
      * Reserves bytes immediately, even beyond the limits, which leaves less for the other pooled budgets. For work that is bounded by a
      * fixed number of threads.
      */
-    public Reservation reserveAnyway(long bytes) {
+    public Reservation forceReserve(long bytes) {
         add(bytes);
         return new Reservation(this, bytes);
     }
 
-    /** Takes bytes if they are {@linkplain #available available}. For a holder that keeps its own count and calls {@link #giveBack}. */
+    /** Takes bytes if they are {@linkplain #available available}. For a holder that keeps its own count and calls {@link #release}. */
     public boolean tryTake(long bytes) {
         return take(bytes, false);
     }
@@ -119,7 +119,7 @@ public final class MemoryBudget {
     }
 
     /** Undoes {@link #tryTake} or {@link #add}. */
-    public void giveBack(long bytes) {
+    public void release(long bytes) {
         add(-bytes);
     }
 

@@ -16,7 +16,7 @@ public final class Reservation implements AutoCloseable {
     public void shrinkTo(long bytes) {
         long before = held.getAndAccumulate(bytes, Math::min);
         if (before > bytes) {
-            budget.giveBack(before - bytes);
+            budget.release(before - bytes);
         }
     }
 

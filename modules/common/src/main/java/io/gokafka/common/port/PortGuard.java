@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  *   <li>Users share {@link PortLimits#connections} slots. When all are taken, the user with the most connections loses its newest
  *       connection to a user with fewer. So one user cannot keep an administrator out.
  *   <li>Brokers need no slot.
- *   <li>Users with no permissions get few requests and bytes: see {@link Admission#reserve}.
+ *   <li>Users with no permissions get few requests and bytes: see {@link ConnectionSlot#reserve}.
  * </ul>
  *
  * <p>The guard does no IO and has no thread, so blocking and non-blocking servers can use it:
@@ -39,7 +39,7 @@ import java.util.function.LongSupplier;
  * // about once a second:
  * guard.closeOverdue();
  * // for each accepted connection; close the connection when the result is empty:
- * Admission admission = guard.admitStranger(remote, endPoint::close).orElseThrow();
+ * ConnectionSlot admission = guard.admitStranger(remote, endPoint::close).orElseThrow();
  * admission.received(count);      // after each read from the socket
  * admission.handshakes();         // the executor for the tasks of the SSLEngine
  * admission.handshakeDone();
@@ -51,12 +51,12 @@ import java.util.function.LongSupplier;
  */
 public final class PortGuard {
     /**
-     * Total bytes that unauthenticated connections may send beyond {@link Admission#USUAL_BYTES} each. This bounds the memory of unfinished logins. With
+     * Total bytes that unauthenticated connections may send beyond {@link ConnectionSlot#USUAL_BYTES} each. This bounds the memory of unfinished logins. With
      * a heap of 512 MiB, it holds more than 600 logins with the largest token.
      */
     static final long LARGE_LOGINS_BYTES = Math.min(64 << 20, HeapScale.HEAP.scale(32 << 20));
 
-    private record Eviction(Admission connection, String why) {}
+    private record Eviction(ConnectionSlot connection, String why) {}
 
     private record Slot(String user, Runnable uncount) {}
 
@@ -66,12 +66,12 @@ public final class PortGuard {
     private int maxConnections;
     private final LongSupplier nanos;
 
-    private final UsersWithoutRights withoutRights = new UsersWithoutRights();
+    private final UnprivilegedAllowance withoutRights = new UnprivilegedAllowance();
 
     // Guarded by this.
     private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections();
-    private final Groups<String, Admission> users = new Groups<>();
-    private final Map<Admission, Slot> slots = new HashMap<>();
+    private final Groups<String, ConnectionSlot> users = new Groups<>();
+    private final Map<ConnectionSlot, Slot> slots = new HashMap<>();
     private long accepted;
 
     /**
@@ -95,20 +95,20 @@ public final class PortGuard {
      * @param close closes the connection. It runs at most once, on any thread and possibly before this method returns, and must not block
      * @return empty if the address has too many connections, in which case the caller must close this one
      */
-    public Optional<Admission> admitStranger(InetSocketAddress remote, Runnable close) {
+    public Optional<ConnectionSlot> admitUnauthenticated(InetSocketAddress remote, Runnable close) {
         Optional<Runnable> counted = byAddress.admit(remote.getAddress());
         if (counted.isEmpty()) {
             return Optional.empty();
         }
         List<Eviction> evictions = new ArrayList<>();
-        Admission admission;
+        ConnectionSlot admission;
         synchronized (this) {
             if (unauthenticated.count() >= limits.strangers()) {
                 evictions.add(evict(
                         unauthenticated.toEvict(),
                         "it is the slowest of " + limits.strangers() + " clients authenticating on " + limits.name()));
             }
-            admission = new Admission(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
+            admission = new ConnectionSlot(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
             unauthenticated.add(admission);
         }
         close(evictions);
@@ -118,17 +118,17 @@ public final class PortGuard {
     /**
      * Admits a connection that needs no login, as the user {@code ANONYMOUS}. The connection has no deadline.
      *
-     * @param close as for {@link #admitStranger}
+     * @param close as for {@link #admitUnauthenticated}
      * @return empty if the port or the address has too many connections, in which case the caller must close this one
      */
-    public Optional<Admission> admitAnonymous(InetSocketAddress remote, Runnable close) {
+    public Optional<ConnectionSlot> admitAnonymous(InetSocketAddress remote, Runnable close) {
         Optional<Runnable> counted = byAddress.admit(remote.getAddress());
         if (counted.isEmpty()) {
             return Optional.empty();
         }
-        Admission admission;
+        ConnectionSlot admission;
         synchronized (this) {
-            admission = new Admission(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
+            admission = new ConnectionSlot(this, remote, accepted++, nanos.getAsLong(), close, counted.get());
         }
         try {
             admission.loggedIn(Session.ANONYMOUS);
@@ -156,17 +156,17 @@ public final class PortGuard {
     }
 
     /** Closes all unauthenticated connections without logging, for example when the port closes. */
-    public void closeStrangers() {
-        List<Admission> all;
+    public void closeUnauthenticated() {
+        List<ConnectionSlot> all;
         synchronized (this) {
             all = unauthenticated.acceptedUntil(nanos.getAsLong());
             all.forEach(this::remove);
         }
-        all.forEach(Admission::disconnect);
+        all.forEach(ConnectionSlot::disconnect);
     }
 
     /** The number of unauthenticated connections. */
-    public synchronized int strangers() {
+    public synchronized int unauthenticatedCount() {
         return unauthenticated.count();
     }
 
@@ -184,17 +184,17 @@ public final class PortGuard {
         return limits;
     }
 
-    void loggedIn(Admission connection, Session session) {
+    void loggedIn(ConnectionSlot connection, Session session) {
         List<Eviction> evictions = new ArrayList<>();
         synchronized (this) {
-            if (connection.stage() == Admission.Stage.CLOSED) {
+            if (connection.stage() == ConnectionSlot.Stage.CLOSED) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the connection was closed; reconnect");
             }
             if (!session.isBroker() && !slots.containsKey(connection) && isFull()) {
                 evictions.add(makeRoomFor(session.user()));
             }
             releaseSlot(connection);
-            connection.advanceTo(Admission.Stage.LOGGED_IN);
+            connection.advanceTo(ConnectionSlot.Stage.LOGGED_IN);
             if (!session.isBroker()) {
                 users.add(session.user(), connection);
                 slots.put(connection, new Slot(session.user(), security.quotas().connected(session)));
@@ -204,24 +204,24 @@ public final class PortGuard {
     }
 
     private Eviction makeRoomFor(String user) {
-        SequencedSet<Admission> largest = users.largest(UnauthenticatedConnections.byAge());
+        SequencedSet<ConnectionSlot> largest = users.largest(UnauthenticatedConnections.byAge());
         String full = limits.name() + " has reached its limit of " + maxConnections + " connections";
         // With a difference of one, two users would evict each other forever.
         if (largest.size() <= users.sizeOf(user) + 1) {
             throw new RequestException(ErrorCode.OVERLOADED, full + "; close some or try again later");
         }
-        Admission newest = largest.getLast();
+        ConnectionSlot newest = largest.getLast();
         return evict(
                 newest,
                 full + ", and user '"
                         + Objects.requireNonNull(slots.get(newest)).user() + "' has the most");
     }
 
-    synchronized void advanced(Admission connection) {
+    synchronized void advanced(ConnectionSlot connection) {
         unauthenticated.advanced(connection);
     }
 
-    void countExcessBytes(Admission connection, long bytes) {
+    void countExcessBytes(ConnectionSlot connection, long bytes) {
         List<Eviction> evictions = new ArrayList<>();
         synchronized (this) {
             unauthenticated.addLarge(connection, bytes);
@@ -239,21 +239,23 @@ public final class PortGuard {
         return security.rights().hasAny(session);
     }
 
-    void receivedWithoutRights(Admission connection, long bytes) {
+    void receivedWithoutRights(ConnectionSlot connection, long bytes) {
         withoutRights
                 .received(connection, bytes)
-                .filter(Admission::isWithoutRights) // its user may have gained permissions since it sent those bytes
+                .filter(
+                        ConnectionSlot
+                                ::hasNoPermissions) // its user may have gained permissions since it sent those bytes
                 .ifPresent(heaviest -> expel(
                         heaviest,
-                        "users with no permissions sent more than " + UsersWithoutRights.MAX_BYTES + " bytes to "
+                        "users with no permissions sent more than " + UnprivilegedAllowance.MAX_BYTES + " bytes to "
                                 + limits.name() + ", and this connection sent the most"));
     }
 
-    Duration reserve(Admission connection, String user, long bytes) {
+    Duration reserve(ConnectionSlot connection, String user, long bytes) {
         OptionalLong wait = withoutRights.reserve(user, bytes, nanos.getAsLong());
         if (wait.isEmpty()) {
             String why = "user '" + user + "' has no permissions, and its requests would be throttled for more than "
-                    + UsersWithoutRights.MAX_WAIT.toSeconds() + " s";
+                    + UnprivilegedAllowance.MAX_WAIT.toSeconds() + " s";
             expel(connection, why);
             throw new RequestException(ErrorCode.OVERLOADED, why);
         }
@@ -268,9 +270,9 @@ public final class PortGuard {
         };
     }
 
-    void expel(Admission connection, String why) {
+    void expel(ConnectionSlot connection, String why) {
         synchronized (this) {
-            if (connection.stage() == Admission.Stage.CLOSED) {
+            if (connection.stage() == ConnectionSlot.Stage.CLOSED) {
                 return;
             }
             remove(connection);
@@ -278,13 +280,13 @@ public final class PortGuard {
         close(List.of(new Eviction(connection, why)));
     }
 
-    synchronized void remove(Admission connection) {
+    synchronized void remove(ConnectionSlot connection) {
         releaseSlot(connection);
-        connection.advanceTo(Admission.Stage.CLOSED);
+        connection.advanceTo(ConnectionSlot.Stage.CLOSED);
         withoutRights.forget(connection);
     }
 
-    private void releaseSlot(Admission connection) {
+    private void releaseSlot(ConnectionSlot connection) {
         unauthenticated.remove(connection);
         Slot slot = slots.remove(connection);
         if (slot != null) {
@@ -293,7 +295,7 @@ public final class PortGuard {
         }
     }
 
-    private Eviction evict(Admission connection, String why) {
+    private Eviction evict(ConnectionSlot connection, String why) {
         remove(connection);
         return new Eviction(connection, why);
     }
@@ -301,7 +303,7 @@ public final class PortGuard {
     /** Runs without the lock, because it calls back into the port's owner. */
     private void close(List<Eviction> evictions) {
         for (Eviction each : evictions) {
-            security.refused(each.connection().remote(), each.why());
+            security.logRejection(each.connection().remote(), each.why());
             each.connection().disconnect();
         }
     }

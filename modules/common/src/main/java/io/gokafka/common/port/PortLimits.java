@@ -23,10 +23,10 @@ public record PortLimits(String name, int connections, int strangers, Duration l
     public static final int BYTES_BEFORE_LOGIN = 192 << 10;
 
     /** The maximum request size for a user with no permissions, in bytes. */
-    public static final int REQUEST_BYTES_WITHOUT_RIGHTS = 4 << 20;
+    public static final int REQUEST_BYTES_WITHOUT_PERMISSIONS = 4 << 20;
 
     /** The maximum number of parts (topics, partitions, groups and so on) in one request from a user with no permissions. */
-    public static final int PARTS_WITHOUT_RIGHTS = 10_000;
+    public static final int PARTS_WITHOUT_PERMISSIONS = 10_000;
 
     /**
      * The same limit for all other users. Each part uses up to 2 KiB until the response is sent, so this is 262,144 with a 512 MiB heap.

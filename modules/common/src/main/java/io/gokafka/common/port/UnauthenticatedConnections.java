@@ -11,24 +11,24 @@ import java.util.SequencedMap;
 
 /** A port's unauthenticated connections, and the policy for which one to evict. Not thread-safe. */
 final class UnauthenticatedConnections {
-    private static final List<Admission.Stage> STAGES = List.of(Admission.Stage.values());
+    private static final List<ConnectionSlot.Stage> STAGES = List.of(ConnectionSlot.Stage.values());
 
-    private record Bucket(String network, Admission.Stage stage) {}
+    private record Bucket(String network, ConnectionSlot.Stage stage) {}
 
-    private final SequencedMap<Admission, Bucket> all = new LinkedHashMap<>(); // oldest first
-    private final Groups<String, Admission> byNetwork = new Groups<>();
-    private final Groups<Bucket, Admission> byBucket = new Groups<>();
-    private final Groups<String, Admission> large = new Groups<>();
-    private final Map<Admission, Long> excessBytes = new HashMap<>();
+    private final SequencedMap<ConnectionSlot, Bucket> all = new LinkedHashMap<>(); // oldest first
+    private final Groups<String, ConnectionSlot> byNetwork = new Groups<>();
+    private final Groups<Bucket, ConnectionSlot> byBucket = new Groups<>();
+    private final Groups<String, ConnectionSlot> large = new Groups<>();
+    private final Map<ConnectionSlot, Long> excessBytes = new HashMap<>();
     private long largeBytes;
 
-    void add(Admission connection) {
+    void add(ConnectionSlot connection) {
         byNetwork.add(connection.network(), connection);
         bucket(connection);
     }
 
     /** Records that a connection has reached another stage. */
-    void advanced(Admission connection) {
+    void advanced(ConnectionSlot connection) {
         Bucket before = all.get(connection);
         if (before != null) {
             byBucket.remove(before, connection);
@@ -36,14 +36,14 @@ final class UnauthenticatedConnections {
         }
     }
 
-    private void bucket(Admission connection) {
+    private void bucket(ConnectionSlot connection) {
         Bucket bucket = new Bucket(connection.network(), connection.stage());
         all.put(connection, bucket);
         byBucket.add(bucket, connection);
     }
 
     /** Records bytes that a connection has sent beyond what a typical login needs. */
-    void addLarge(Admission connection, long bytes) {
+    void addLarge(ConnectionSlot connection, long bytes) {
         if (all.containsKey(connection)) {
             if (!excessBytes.containsKey(connection)) {
                 large.add(connection.network(), connection);
@@ -53,7 +53,7 @@ final class UnauthenticatedConnections {
         }
     }
 
-    void remove(Admission connection) {
+    void remove(ConnectionSlot connection) {
         Bucket bucket = all.remove(connection);
         if (bucket == null) {
             return;
@@ -76,7 +76,7 @@ final class UnauthenticatedConnections {
      * The oldest connection in the most crowded stage of the most crowded network. A flood stalls at one stage, which a legitimate client
      * passes quickly, so the flood evicts its own connections even if that client has the same address.
      */
-    Admission toEvict() {
+    ConnectionSlot toEvict() {
         String network = byNetwork.largest(byAge()).getFirst().network();
         List<Bucket> buckets =
                 STAGES.stream().map(stage -> new Bucket(network, stage)).toList();
@@ -84,14 +84,14 @@ final class UnauthenticatedConnections {
     }
 
     /** Like {@link #toEvict}, among the connections that have sent a lot of data. */
-    Admission largeToEvict() {
+    ConnectionSlot largeToEvict() {
         return large.largest(byAge()).getFirst();
     }
 
     /** The connections that were accepted at this time or earlier. */
-    List<Admission> acceptedUntil(long nanos) {
-        List<Admission> old = new ArrayList<>();
-        for (Admission connection : all.keySet()) {
+    List<ConnectionSlot> acceptedUntil(long nanos) {
+        List<ConnectionSlot> old = new ArrayList<>();
+        for (ConnectionSlot connection : all.keySet()) {
             if (connection.acceptedNanos() - nanos > 0) {
                 break;
             }
@@ -100,7 +100,7 @@ final class UnauthenticatedConnections {
         return old;
     }
 
-    static Comparator<Admission> byAge() {
-        return Comparator.comparingLong(Admission::number);
+    static Comparator<ConnectionSlot> byAge() {
+        return Comparator.comparingLong(ConnectionSlot::number);
     }
 }

@@ -3,7 +3,7 @@ package io.gokafka.common.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.common.file.FileErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -209,7 +209,7 @@ public final class KeyFile {
             return PrivateKeys.decrypted(block, password);
         } catch (UnrecoverableKeyException _) {
             throw new ConfigException("the key in " + source + " is encrypted, and the password is missing or incorrect"
-                    + ValueSlips.quotes(password).map("; "::concat).orElse("")
+                    + ValueMistakes.quotes(password).map("; "::concat).orElse("")
                     + "; provide the password, or decrypt the key with: openssl pkcs8 -topk8 -nocrypt -in " + source
                     + " -out plain.key");
         } catch (NoSuchAlgorithmException e) {

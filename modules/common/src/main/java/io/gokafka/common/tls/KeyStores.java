@@ -1,7 +1,7 @@
 package io.gokafka.common.tls;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +42,7 @@ final class KeyStores {
             throw new ConfigException(source
                     + (e.getCause() instanceof UnrecoverableKeyException
                             ? " is a keystore, and the password is missing or incorrect"
-                                    + ValueSlips.quotes(password)
+                                    + ValueMistakes.quotes(password)
                                             .map("; "::concat)
                                             .orElse("")
                             : " is an unreadable keystore (" + e.getMessage() + "); " + toPem()));

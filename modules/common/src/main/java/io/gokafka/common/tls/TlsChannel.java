@@ -1,7 +1,7 @@
 package io.gokafka.common.tls;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.thread.CryptoThreads;
 import java.io.EOFException;
 import java.io.IOException;
@@ -46,9 +46,9 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         this(channel, channel, engine, threads::call);
     }
 
-    /** Creates a channel for an accepted connection, whose admission counts the bytes and runs the handshake. Nothing is sent yet. */
-    public TlsChannel(ByteChannel channel, SSLEngine engine, Admission admission) {
-        this(channel, admission.counting(channel), engine, admission::computeHandshake);
+    /** Creates a channel for an accepted connection, whose slot counts the bytes and runs the handshake. Nothing is sent yet. */
+    public TlsChannel(ByteChannel channel, SSLEngine engine, ConnectionSlot slot) {
+        this(channel, slot.counting(channel), engine, slot::computeHandshake);
     }
 
     private TlsChannel(ByteChannel channel, ReadableByteChannel in, SSLEngine engine, Threads threads) {

@@ -2,7 +2,7 @@ package io.gokafka.common.tls;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.security.Tls;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.thread.CryptoThreads;
 import java.io.EOFException;
 import java.io.IOException;
@@ -72,8 +72,8 @@ public class TlsSocket extends Socket {
     }
 
     /** Like {@link TlsChannel#handshake}, within the limits of the port that accepted this socket. */
-    public final SSLSession handshake(SSLEngine engine, Admission admission) throws IOException {
-        return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, admission));
+    public final SSLSession handshake(SSLEngine engine, ConnectionSlot slot) throws IOException {
+        return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, slot));
     }
 
     private SSLSession handshake(TlsChannel channel) throws IOException {

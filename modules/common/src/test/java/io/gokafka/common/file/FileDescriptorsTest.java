@@ -27,14 +27,14 @@ class FileDescriptorsTest {
     @ParameterizedTest
     @CsvSource({"1048576, 8192", "20000, 5000", "1024, 256", "200, 50", "64, 32", "unlimited, 8192"})
     void aStorageKeepsAQuarterOpenAtMost(String limit, int expected) {
-        assertEquals(expected, FileDescriptors.ofStorage(limit(limit), 8192));
+        assertEquals(expected, FileDescriptors.forStorage(limit(limit), 8192));
     }
 
     @Test
     void fewerAreKeptOpenWhenThatIsSet() {
-        assertEquals(16, FileDescriptors.ofStorage(OptionalLong.of(1_048_576), 16));
-        assertEquals(16, FileDescriptors.ofStorage(OptionalLong.of(64), 16));
-        assertEquals(16, FileDescriptors.ofStorage(OptionalLong.empty(), 16));
+        assertEquals(16, FileDescriptors.forStorage(OptionalLong.of(1_048_576), 16));
+        assertEquals(16, FileDescriptors.forStorage(OptionalLong.of(64), 16));
+        assertEquals(16, FileDescriptors.forStorage(OptionalLong.empty(), 16));
     }
 
     @ParameterizedTest

@@ -52,7 +52,7 @@ final class MemoryAccountTest {
         second.add(100);
         CompletableFuture<Reservation> waiting = CompletableFuture.supplyAsync(
                 () -> second.reserve(500, Duration.ofHours(1)), Thread::startVirtualThread);
-        while (!second.isWanted()) {
+        while (!second.hasWaiters()) {
             Thread.onSpinWait();
         }
         assertThrows(RequestException.class, () -> second.reserve(1, Duration.ZERO));

@@ -81,15 +81,15 @@ class PortGuardTest {
         }
     }
 
-    private Admission withoutRights(String name) {
-        Admission connection = stranger(name);
+    private ConnectionSlot withoutRights(String name) {
+        ConnectionSlot connection = stranger(name);
         connection.loggedIn(() -> "nobody");
         return connection;
     }
 
     @Test
     void usersWithoutRightsLoseTheConnectionThatHasSentMost() {
-        assertTrue(withoutRights("most").received(UsersWithoutRights.MAX_BYTES - 10));
+        assertTrue(withoutRights("most").received(UnprivilegedAllowance.MAX_BYTES - 10));
         assertTrue(withoutRights("little").received(11));
         assertEquals(List.of("most"), closed);
     }
@@ -97,20 +97,20 @@ class PortGuardTest {
     @Test
     void userWhoseRightsCameLaterKeepsItsConnection() {
         usersWithoutRights.add("late");
-        Admission late = stranger("late");
+        ConnectionSlot late = stranger("late");
         late.loggedIn(() -> "late");
-        assertTrue(late.received(UsersWithoutRights.MAX_BYTES - 10));
+        assertTrue(late.received(UnprivilegedAllowance.MAX_BYTES - 10));
         usersWithoutRights.remove("late");
-        Admission other = withoutRights("other");
+        ConnectionSlot other = withoutRights("other");
         assertTrue(other.received(11));
         assertEquals(List.of(), closed);
-        assertFalse(other.received(UsersWithoutRights.MAX_BYTES), "the limit still holds for the others");
+        assertFalse(other.received(UnprivilegedAllowance.MAX_BYTES), "the limit still holds for the others");
         assertEquals(List.of("other"), closed);
     }
 
     @Test
     void userWithoutRightsWaitsAfterABurstAndIsClosedAfterAFlood() {
-        Admission flood = withoutRights("flood");
+        ConnectionSlot flood = withoutRights("flood");
         assertEquals(Duration.ZERO, flood.reserve(10_000_000));
         assertEquals(Duration.ofMillis(2010), flood.reserve(20_000_000));
         assertEquals(Duration.ZERO, flood.reserve(100), "a small request does not wait for large ones");
@@ -122,7 +122,7 @@ class PortGuardTest {
 
     @Test
     void userWithoutRightsPaysForTheWorkOfASmallRequest() {
-        Admission connection = withoutRights("costly");
+        ConnectionSlot connection = withoutRights("costly");
         List<Runnable> answered =
                 Stream.generate(() -> connection.beginWork(100)).limit(9).toList();
         nanos += Duration.ofMillis(20).toNanos();
@@ -132,7 +132,7 @@ class PortGuardTest {
 
     @Test
     void slowAnswersDelayLargeRequestsMoreThanSmallOnes() {
-        Admission connection = withoutRights("slow");
+        ConnectionSlot connection = withoutRights("slow");
         List<Runnable> answered =
                 Stream.of(100, 100, 5000, 5000).map(connection::beginWork).toList();
         nanos += Duration.ofSeconds(1).toNanos();
@@ -145,11 +145,11 @@ class PortGuardTest {
         return new InetSocketAddress(InetAddress.ofLiteral(address), 1);
     }
 
-    private Admission stranger(String name, String address) {
-        return guard.admitStranger(at(address), () -> closed.add(name)).orElseThrow();
+    private ConnectionSlot stranger(String name, String address) {
+        return guard.admitUnauthenticated(at(address), () -> closed.add(name)).orElseThrow();
     }
 
-    private Admission stranger(String name) {
+    private ConnectionSlot stranger(String name) {
         return stranger(name, "127.0.0.1");
     }
 
@@ -180,7 +180,7 @@ class PortGuardTest {
 
     @Test
     void loginInProgressSurvivesAFloodFromItsOwnAddress() {
-        Admission honest = stranger("honest");
+        ConnectionSlot honest = stranger("honest");
         honest.received(300);
         for (int i = 0; i < 100; i++) {
             stranger("silent");
@@ -189,16 +189,16 @@ class PortGuardTest {
         for (int i = 0; i < 100; i++) {
             stranger("slow").received(1);
         }
-        assertTrue(honest.isStranger());
-        assertEquals(8, guard.strangers());
+        assertTrue(honest.isUnauthenticated());
+        assertEquals(8, guard.unauthenticatedCount());
     }
 
     @Test
     void bytesAreBoundedBeforeTheLoginOnly() {
-        Admission talker = stranger("talker");
+        ConnectionSlot talker = stranger("talker");
         assertTrue(talker.received(PortLimits.BYTES_BEFORE_LOGIN));
         assertFalse(talker.received(1));
-        Admission user = stranger("user");
+        ConnectionSlot user = stranger("user");
         user.loggedIn(() -> "alice");
         assertTrue(user.received(1 << 30));
         assertEquals(List.of("talker"), closed);
@@ -208,7 +208,7 @@ class PortGuardTest {
     void waveOfClientsWithTheLargestTokensLogsIn() {
         guard = guard(1024);
         for (int wave = 0; wave < 10; wave++) {
-            List<Admission> clients = new ArrayList<>();
+            List<ConnectionSlot> clients = new ArrayList<>();
             for (int i = 0; i < 512; i++) {
                 clients.add(stranger("client"));
                 clients.getLast().received(8 << 10);
@@ -222,11 +222,11 @@ class PortGuardTest {
     @Test
     void largeLoginsShareBoundedMemory() {
         guard = guard(1000);
-        stranger("small").received(Admission.USUAL_BYTES);
+        stranger("small").received(ConnectionSlot.USUAL_BYTES);
         int beyondUsual = 128 << 10;
         for (int i = 0; i <= PortGuard.LARGE_LOGINS_BYTES / beyondUsual; i++) {
-            Admission large = stranger("large " + i);
-            large.received(Admission.USUAL_BYTES + beyondUsual / 2);
+            ConnectionSlot large = stranger("large " + i);
+            large.received(ConnectionSlot.USUAL_BYTES + beyondUsual / 2);
             large.received(beyondUsual / 2);
         }
         assertEquals(List.of("large 0"), closed);
@@ -234,8 +234,8 @@ class PortGuardTest {
 
     @Test
     void endlessHandshakeIsClosed() {
-        Admission endless = stranger("endless");
-        for (int i = 0; i <= Admission.MAX_HANDSHAKE_TASKS; i++) {
+        ConnectionSlot endless = stranger("endless");
+        for (int i = 0; i <= ConnectionSlot.MAX_HANDSHAKE_TASKS; i++) {
             assertEquals(List.of(), closed);
             endless.computeHandshake(() -> true);
         }
@@ -247,7 +247,7 @@ class PortGuardTest {
         for (int i = 0; i < 3; i++) {
             stranger("greedy " + i).loggedIn(() -> "greedy");
         }
-        Admission more = stranger("more");
+        ConnectionSlot more = stranger("more");
         assertEquals(
                 ErrorCode.OVERLOADED,
                 assertThrows(RequestException.class, () -> more.loggedIn(() -> "greedy"))
@@ -262,7 +262,7 @@ class PortGuardTest {
 
     @Test
     void fullPortWithoutLoginsRefusesTheNewcomerUntilAPlaceIsFree() {
-        List<Admission> open = new ArrayList<>();
+        List<ConnectionSlot> open = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             guard.admitAnonymous(at("127.0.0.1"), () -> closed.add("anonymous")).ifPresent(open::add);
         }

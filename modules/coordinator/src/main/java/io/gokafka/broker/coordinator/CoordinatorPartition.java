@@ -129,7 +129,7 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
             ByteBuffer all = ByteBuffer.allocate(
                     batches.stream().mapToInt(RecordBatch::sizeInBytes).sum());
             batches.forEach(batch -> all.put(batch.buffer()));
-            return new ReservedSlice(LogSlice.of(all.flip()), RESPONSES.reserveAnyway(all.capacity()));
+            return new ReservedSlice(LogSlice.of(all.flip()), RESPONSES.forceReserve(all.capacity()));
         }
     }
 

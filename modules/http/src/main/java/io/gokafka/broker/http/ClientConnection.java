@@ -1,7 +1,7 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortLimits;
 import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.common.time.Deadline;
@@ -32,7 +32,7 @@ final class ClientConnection implements HttpRequest.Peer {
 
     private final GuardedConnector port;
     private final SocketChannel channel;
-    private final Admission admission;
+    private final ConnectionSlot slot;
     private final HeaderLines lines = new HeaderLines();
     private final Deadline probeDeadline = Deadline.in(PROBE_TIME);
     private final AtomicLong bytes = new AtomicLong(); // since the last authenticated request
@@ -53,7 +53,7 @@ final class ClientConnection implements HttpRequest.Peer {
         this.port = port;
         this.channel = channel;
         socket = channel;
-        admission = port.guard().admitStranger(remote, this::close).orElseThrow();
+        slot = port.guard().admitUnauthenticated(remote, this::close).orElseThrow();
     }
 
     /** Hands the channel to an end point, which must be closed instead from now on. */
@@ -64,8 +64,8 @@ final class ClientConnection implements HttpRequest.Peer {
         socket = endPoint;
     }
 
-    Admission admission() {
-        return admission;
+    ConnectionSlot slot() {
+        return slot;
     }
 
     HeaderLines lines() {
@@ -79,7 +79,7 @@ final class ClientConnection implements HttpRequest.Peer {
 
     void received(int count) throws IOException {
         bytes.addAndGet(count);
-        if (!admission.received(count)) {
+        if (!slot.received(count)) {
             throw new IOException("the connection is closed");
         }
     }
@@ -96,7 +96,7 @@ final class ClientConnection implements HttpRequest.Peer {
         synchronized (this) {
             queuedSteps++;
         }
-        admission.readHandshake(() -> {
+        slot.readHandshake(() -> {
             synchronized (this) {
                 queuedSteps--;
                 deadline = new Deadline(deadline.nanos() + System.nanoTime() - queuedNanos);
@@ -106,13 +106,13 @@ final class ClientConnection implements HttpRequest.Peer {
     }
 
     void handshakeDone() {
-        admission.handshakeDone();
+        slot.handshakeDone();
         mustGoOnWithin(HttpLimits.HEAD_TIME);
     }
 
     @Override
     public String remote() {
-        return admission.remote();
+        return slot.remote();
     }
 
     @Override
@@ -122,7 +122,7 @@ final class ClientConnection implements HttpRequest.Peer {
 
     @Override
     public void loggedIn(Session session) throws InterruptedException {
-        admission.loggedIn(session);
+        slot.loggedIn(session);
         user = session.user();
         byCertificate = Optional.of(session).filter(Session::isByCertificate);
         synchronized (this) {
@@ -132,15 +132,15 @@ final class ClientConnection implements HttpRequest.Peer {
             }
         }
         long unreserved = bytes.getAndSet(0);
-        if (admission.isWithoutRights()) {
-            Thread.sleep(admission.reserve(unreserved));
+        if (slot.hasNoPermissions()) {
+            Thread.sleep(slot.reserve(unreserved));
         }
     }
 
     @Override
     public <T> T compute(Supplier<T> work) {
         return CPU.call(List.of(user), () -> {
-            Runnable charge = admission.isWithoutRights() ? admission.beginWork(0) : () -> {};
+            Runnable charge = slot.hasNoPermissions() ? slot.beginWork(0) : () -> {};
             try {
                 return work.get();
             } finally {
@@ -167,7 +167,7 @@ final class ClientConnection implements HttpRequest.Peer {
 
     /** Whether the connection may stay open after the current response. */
     boolean mayStay() {
-        return admission.isStranger() ? !probeDeadline.passed() && bytes.get() < PROBE_BYTES : port.hasRoomForIdle();
+        return slot.isUnauthenticated() ? !probeDeadline.passed() && bytes.get() < PROBE_BYTES : port.hasRoomForIdle();
     }
 
     /**
@@ -199,7 +199,7 @@ final class ClientConnection implements HttpRequest.Peer {
                 worker.interrupt();
             }
         }
-        admission.closed();
+        slot.closed();
         IO.close(toClose);
     }
 }

@@ -82,7 +82,7 @@ final class TlsConnections extends AbstractConnectionFactory implements Connecti
         public void handshakeFailed(Event event, Throwable failure) {
             isOver.set(true);
             boolean hasLeft = failure.getCause() instanceof IOException cause && !(cause instanceof SSLException);
-            if (!hasLeft && client.admission().isStranger()) {
+            if (!hasLeft && client.slot().isUnauthenticated()) {
                 security.handshakeFailed(client.remote(), failure);
             }
         }

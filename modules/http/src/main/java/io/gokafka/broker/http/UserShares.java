@@ -66,7 +66,7 @@ final class UserShares {
         lock.lock();
         try {
             taken -= amount;
-            memory.ifPresent(budget -> budget.giveBack(amount));
+            memory.ifPresent(budget -> budget.release(amount));
             byUser.computeIfPresent(user, (_, held) -> held == amount ? null : held - amount);
 
         } finally {

@@ -354,7 +354,7 @@ class HttpsTest {
         }
 
         @Override
-        public void refused(String remote, String why) {
+        public void logRejection(String remote, String why) {
             refusals.add(why);
         }
     }

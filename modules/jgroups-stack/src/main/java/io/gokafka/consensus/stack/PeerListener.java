@@ -4,7 +4,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
 import io.gokafka.common.thread.CryptoThreads;
@@ -104,10 +104,10 @@ final class PeerListener extends TlsSocket.Server {
                 };
                 implAccept(socket);
                 hadConnection = true;
-                Admission admission = guard.admitStranger(
+                ConnectionSlot slot = guard.admitUnauthenticated(
                                 (InetSocketAddress) socket.getRemoteSocketAddress(), () -> Util.close(socket))
                         .orElseThrow();
-                PeerSockets.HANDSHAKE_THREADS.execute(() -> admit(socket, admission));
+                PeerSockets.HANDSHAKE_THREADS.execute(() -> admit(socket, slot));
             } catch (IOException e) {
                 LOG.log(
                         System.Logger.Level.DEBUG,
@@ -125,28 +125,28 @@ final class PeerListener extends TlsSocket.Server {
         }
     }
 
-    private void admit(TlsSocket socket, Admission admission) {
-        if (!mayEnter(socket, admission) || !admitted.offer(socket) || isClosed()) {
-            admission.closed();
+    private void admit(TlsSocket socket, ConnectionSlot slot) {
+        if (!mayEnter(socket, slot) || !admitted.offer(socket) || isClosed()) {
+            slot.closed();
             Util.close(socket);
         }
     }
 
     /** Authenticates a connection. The guard stops tracking it on success, so JGroups does not have to report when it closes. */
-    private boolean mayEnter(TlsSocket socket, Admission admission) {
+    private boolean mayEnter(TlsSocket socket, ConnectionSlot slot) {
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PeerSockets.HANDSHAKE_MILLIS);
             if (socket.beginsWithTls() && security.tls().isPresent()) {
-                socket.handshake(security.tls().get().acceptBroker(), admission);
+                socket.handshake(security.tls().get().acceptBroker(), slot);
             } else if (security.isRequired()) {
-                security.refused(
+                security.logRejection(
                         socket.remote(),
                         "it connected to raft-addr without TLS; brokers must run with security=preferred or required");
                 return false;
             }
             socket.setSoTimeout(0);
-            admission.loggedIn(BROKER);
+            slot.loggedIn(BROKER);
             return true;
         } catch (SSLException e) {
             security.handshakeFailed(socket.remote(), e);
@@ -182,7 +182,7 @@ final class PeerListener extends TlsSocket.Server {
     public void close() throws IOException {
         super.close();
         acceptingEnded.join();
-        guard.closeStrangers();
+        guard.closeUnauthenticated();
         admitted.forEach(Util::close);
     }
 }

@@ -119,7 +119,7 @@ public final class CompactionSchedule implements AutoCloseable {
 
     /** A round that fails or has to wait for disk space loses no data, and is retried in the next pass. */
     private boolean compact(Partition partition) {
-        try (var _ = keys.reserveAnyway(keys.limit())) {
+        try (var _ = keys.forceReserve(keys.limit())) {
             return partition.compact(keys.limit(), rate, () -> closed);
         } catch (NotIndexedException e) {
             LOG.log(Level.DEBUG, "Postponing compaction of {0}: {1}", partition.name(), e.getMessage());

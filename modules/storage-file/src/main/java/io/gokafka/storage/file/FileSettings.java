@@ -48,7 +48,7 @@ record FileSettings(long indexInterval, int maxOpenFiles, boolean verifySealed, 
     static FileSettings of(Settings settings) {
         return new FileSettings(
                 settings.get(INDEX_INTERVAL),
-                FileDescriptors.ofStorage(settings.get(MAX_OPEN_FILES)),
+                FileDescriptors.forStorage(settings.get(MAX_OPEN_FILES)),
                 settings.get(VERIFY_SEALED),
                 settings.get(JOURNAL));
     }

@@ -1,7 +1,7 @@
 package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class ConfigFile {
     }
 
     private void accept(int number, String text) {
-        String line = ValueSlips.withBareKey(text).strip();
+        String line = ValueMistakes.withBareKey(text).strip();
         if (line.contains("\0")) {
             throw new ConfigException(at(number) + " is not valid UTF-8; save the file as UTF-8");
         }

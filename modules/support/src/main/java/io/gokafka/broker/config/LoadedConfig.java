@@ -4,7 +4,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.common.file.PortableFiles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class LoadedConfig {
         Settings settings = settings(entries);
         ListenerCheck.check(settings, known);
         DurabilityCheck.check(settings, known, PortableFiles.canSyncDirectories());
-        entries.forEach((key, entry) -> warn(key, entry, ValueSlips.advice(entry.value())));
+        entries.forEach((key, entry) -> warn(key, entry, ValueMistakes.advice(entry.value())));
         for (ConfigKey<?> key : known) {
             Entry entry = entries.get(key.name());
             if (entry != null) {

@@ -175,10 +175,10 @@ final class GuardedGrpcPortTest {
     @Test
     void userWithoutRightsMaySendFewerPartsAndBytes() {
         ClientTransport nobody = world.client("nobody");
-        assertServed(nobody, topics(PortLimits.PARTS_WITHOUT_RIGHTS));
-        Metadata many = topics(PortLimits.PARTS_WITHOUT_RIGHTS + 1);
+        assertServed(nobody, topics(PortLimits.PARTS_WITHOUT_PERMISSIONS));
+        Metadata many = topics(PortLimits.PARTS_WITHOUT_PERMISSIONS + 1);
         assertRefused(nobody, many, ErrorCode.INVALID_REQUEST, "more than 10000");
-        Metadata large = new Metadata(List.of("t".repeat(PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS)), false, false);
+        Metadata large = new Metadata(List.of("t".repeat(PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS)), false, false);
         assertRefused(nobody, large, ErrorCode.INVALID_REQUEST, "4194304 bytes");
         ClientTransport admin = world.client("admin");
         assertServed(admin, topics(50_000));

@@ -125,7 +125,7 @@ final class SecuredWorld implements AutoCloseable, Logins, Rights {
     }
 
     @Override
-    public void refused(String remote, String why) {
+    public void logRejection(String remote, String why) {
         refusals.add(why);
     }
 

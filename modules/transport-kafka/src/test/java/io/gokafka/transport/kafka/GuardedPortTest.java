@@ -198,18 +198,19 @@ class GuardedPortTest {
         assertEquals(PortLimits.CHEAP_PARTS, describe(client, PortLimits.CHEAP_PARTS));
         assertEquals(Set.of(true), onVirtualThread);
         onVirtualThread.clear();
-        assertEquals(PortLimits.PARTS_WITHOUT_RIGHTS + 1, describe(client, PortLimits.PARTS_WITHOUT_RIGHTS + 1));
+        assertEquals(
+                PortLimits.PARTS_WITHOUT_PERMISSIONS + 1, describe(client, PortLimits.PARTS_WITHOUT_PERMISSIONS + 1));
         assertEquals(Set.of(false), onVirtualThread);
     }
 
     @Test
     void userWithoutRightsMaySendFewerPartsAndBytes() {
         RawClient client = loggedIn("nobody");
-        assertEquals(PortLimits.PARTS_WITHOUT_RIGHTS, describe(client, PortLimits.PARTS_WITHOUT_RIGHTS));
-        assertThrows(UncheckedIOException.class, () -> describe(client, PortLimits.PARTS_WITHOUT_RIGHTS + 1));
+        assertEquals(PortLimits.PARTS_WITHOUT_PERMISSIONS, describe(client, PortLimits.PARTS_WITHOUT_PERMISSIONS));
+        assertThrows(UncheckedIOException.class, () -> describe(client, PortLimits.PARTS_WITHOUT_PERMISSIONS + 1));
         loggedIn("nobody")
                 .send(ByteBuffer.allocate(6)
-                        .putInt(PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS + 1)
+                        .putInt(PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS + 1)
                         .array());
         awaitRefusal("users without any permissions are limited to 4194304");
     }
@@ -298,7 +299,7 @@ class GuardedPortTest {
                 private Optional<Session> session = Optional.empty();
 
                 @Override
-                public byte[] answer(byte[] message) {
+                public byte[] respond(byte[] message) {
                     String user = new String(message, UTF_8);
                     session = Optional.of(() -> user);
                     return new byte[0];
@@ -322,7 +323,7 @@ class GuardedPortTest {
         }
 
         @Override
-        public void refused(String remote, String why) {
+        public void logRejection(String remote, String why) {
             refusals.add(why);
         }
     }

@@ -1,6 +1,6 @@
 package io.gokafka.cli.command.apply;
 
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.security.Acl;
@@ -152,7 +152,7 @@ record AccessPlanner(PlanContext context) {
                         context.connection().checkMaySend(context.client(), "the credentials of user " + user.name());
                     }
                     String password = Step.checked(user.place(), () -> read(file));
-                    ValueSlips.quotes(password)
+                    ValueMistakes.quotes(password)
                             .ifPresent(advice -> context.notes().warn(file + ": " + advice));
                     return exists
                             ? new Step(

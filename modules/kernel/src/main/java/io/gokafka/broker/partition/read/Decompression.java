@@ -38,7 +38,7 @@ public final class Decompression {
 
     /** Runs a function on the records, charging their size to the heap account while it runs. */
     public static <T> T counted(RawRecords records, Function<RawRecords, T> work) {
-        try (var _ = MEMORY.reserveAnyway(records.sizeInBytes())) {
+        try (var _ = MEMORY.forceReserve(records.sizeInBytes())) {
             return work.apply(records);
         }
     }
@@ -53,7 +53,7 @@ public final class Decompression {
             return task.get();
         }
         return LARGE.call(List.of("searches"), () -> {
-            try (var _ = MEMORY.reserveAnyway(entry.sizeInBytes())) {
+            try (var _ = MEMORY.forceReserve(entry.sizeInBytes())) {
                 return task.get();
             }
         });

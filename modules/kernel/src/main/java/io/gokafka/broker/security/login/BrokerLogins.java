@@ -169,7 +169,7 @@ public final class BrokerLogins implements Logins {
     }
 
     @Override
-    public void refused(String remote, String why) {
+    public void logRejection(String remote, String why) {
         audit.refused(new AuditEvent(false, "", Hosts.of(remote), "", "Connection", Optional.empty(), why));
     }
 

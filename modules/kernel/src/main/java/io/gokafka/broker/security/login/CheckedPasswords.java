@@ -44,7 +44,7 @@ final class CheckedPasswords {
         // hash.
         return hashing.apply(() -> remembered(credentials, digest).or(() -> {
             credentials.stream()
-                    .filter(each -> digestOf(each).isEmpty() && each.isOf(password))
+                    .filter(each -> digestOf(each).isEmpty() && each.matches(password))
                     .forEach(each -> remember(each, digest));
             return remembered(credentials, digest);
         }));

@@ -22,7 +22,7 @@ final class OneStepExchange implements SaslExchange {
     }
 
     @Override
-    public byte[] answer(byte[] message) throws InterruptedException {
+    public byte[] respond(byte[] message) throws InterruptedException {
         session = check.of(new String(message, UTF_8));
         return new byte[0];
     }

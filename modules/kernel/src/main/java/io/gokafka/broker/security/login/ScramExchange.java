@@ -48,7 +48,7 @@ final class ScramExchange implements SaslExchange {
     }
 
     @Override
-    public byte[] answer(byte[] message) throws InterruptedException {
+    public byte[] respond(byte[] message) throws InterruptedException {
         String text = new String(message, UTF_8);
         return (challenge == null ? challenge(text) : verify(text, challenge)).getBytes(UTF_8);
     }

@@ -3,7 +3,7 @@ package io.gokafka.broker.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.config.ValueMistakes;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.ScramCredential;
@@ -230,8 +230,8 @@ public final class Users {
     /** The advice depends only on what the client has sent. */
     private Refusal wrong(String name, String password) {
         Refusal refusal = wrong(name);
-        return ValueSlips.quotes(password)
-                .or(() -> ValueSlips.quotes(name))
+        return ValueMistakes.quotes(password)
+                .or(() -> ValueMistakes.quotes(name))
                 .map(advice -> new Refusal(refusal.getMessage() + "; " + advice, refusal.reason()))
                 .orElse(refusal);
     }

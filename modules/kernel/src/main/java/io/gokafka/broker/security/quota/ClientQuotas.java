@@ -123,13 +123,13 @@ public final class ClientQuotas implements Quotas {
         if (bucket == null || fetch.maxBytes() <= bucket.rate()) {
             return fetch;
         }
-        return fetch.atMost((int) Math.ceil(bucket.rate()));
+        return fetch.withMaxBytes((int) Math.ceil(bucket.rate()));
     }
 
     /** Caps a share fetch in the same way, since its locks would expire while its acknowledgments are throttled. */
     public ShareFetch limit(ShareFetch fetch, RequestContext client) {
         Bucket bucket = bucketOf(client, QuotaType.CONSUMER_BYTE_RATE);
-        return bucket == null ? fetch : fetch.atMost((int) Math.ceil(bucket.rate()));
+        return bucket == null ? fetch : fetch.withMaxBytes((int) Math.ceil(bucket.rate()));
     }
 
     private synchronized int take(Bucket bucket, long amount) {

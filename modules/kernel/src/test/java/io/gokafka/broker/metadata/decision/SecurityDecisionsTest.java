@@ -71,7 +71,7 @@ class SecurityDecisionsTest {
                     "next" + accounts.password().credentials().getFirst().salt()[0];
             order.forEach(each -> accounts.set(password, each));
             assertEquals(List.of(SHA_256, SHA_512), mechanisms(accounts));
-            assertTrue(accounts.password().credentials().stream().allMatch(each -> each.isOf(password)));
+            assertTrue(accounts.password().credentials().stream().allMatch(each -> each.matches(password)));
         }
         accounts.set("last", SHA_256);
         assertEquals(List.of(SHA_256), mechanisms(accounts));

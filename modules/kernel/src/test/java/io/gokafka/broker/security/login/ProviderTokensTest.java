@@ -180,7 +180,7 @@ class ProviderTokensTest {
         SaslExchange exchange = new BrokerLogins(
                         settings(), USERS, _ -> Optional.empty(), () -> true, new Audit(Optional.empty(), CLOCK), CLOCK)
                 .sasl("OAUTHBEARER", "127.0.0.1:1");
-        exchange.answer(message.getBytes(UTF_8));
+        exchange.respond(message.getBytes(UTF_8));
         return exchange.session().orElseThrow().user();
     }
 

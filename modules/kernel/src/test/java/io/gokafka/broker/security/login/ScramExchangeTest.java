@@ -78,7 +78,7 @@ class ScramExchangeTest {
     }
 
     private static String answer(SaslExchange exchange, String message) throws InterruptedException {
-        return new String(exchange.answer(message.getBytes(UTF_8)), UTF_8);
+        return new String(exchange.respond(message.getBytes(UTF_8)), UTF_8);
     }
 
     private static ScramCredential pencil() {

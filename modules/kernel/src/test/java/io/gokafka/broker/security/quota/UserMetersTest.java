@@ -11,7 +11,7 @@ import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
 import java.net.InetAddress;
@@ -73,8 +73,9 @@ class UserMetersTest {
     void aConnectionCountsForItsLatestUserUntilItEnds() {
         Security security = new Security(
                 SecurityMode.OFF, Optional.empty(), Optional.empty(), Rights.ALL, quotas, AddressLimit.NONE);
-        Admission connection = new PortGuard(PortLimits.forClients("port", 4), security, AddressLimit.NONE, nanos::get)
-                .admitStranger(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), () -> {})
+        ConnectionSlot connection = new PortGuard(
+                        PortLimits.forClients("port", 4), security, AddressLimit.NONE, nanos::get)
+                .admitUnauthenticated(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), () -> {})
                 .orElseThrow();
         connection.loggedIn(() -> "ann");
         connection.loggedIn(() -> "bob");
@@ -83,7 +84,7 @@ class UserMetersTest {
         pass(Duration.ofHours(1));
         assertEquals(Map.of("bob", 1), connections());
 
-        connection.expel("a test");
+        connection.evict("a test");
         connection.closed();
         assertEquals(Map.of("bob", 0), connections());
     }

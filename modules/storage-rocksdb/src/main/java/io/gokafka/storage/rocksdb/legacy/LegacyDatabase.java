@@ -61,7 +61,7 @@ final class LegacyDatabase implements AutoCloseable {
         options = DBOptions.getDBOptionsFromProps(verifyWals)
                 // Stops at a torn write. RocksDB cannot tell that from corruption, so checkSynced does.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setMaxOpenFiles(FileDescriptors.ofStorage(settings.maxOpenFiles()));
+                .setMaxOpenFiles(FileDescriptors.forStorage(settings.maxOpenFiles()));
     }
 
     /**

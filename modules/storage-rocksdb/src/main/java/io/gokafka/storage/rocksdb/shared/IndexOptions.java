@@ -52,7 +52,7 @@ final class IndexOptions implements AutoCloseable {
         database.setWriteBufferManager(own(new WriteBufferManager(settings.writeBuffers(), cache)));
         database.setWriteBufferSize(Math.max(MIB, settings.writeBuffers() / 4)).setTargetFileSizeBase(16 * MIB);
         database.setMaxBytesForLevelBase(MAX_MERGE_BYTES / 2).setMaxCompactionBytes(MAX_MERGE_BYTES / 2);
-        database.setMaxOpenFiles(FileDescriptors.ofStorage(settings.maxOpenFiles()) / 2);
+        database.setMaxOpenFiles(FileDescriptors.forStorage(settings.maxOpenFiles()) / 2);
         database.setMaxBackgroundJobs(2)
                 .setBytesPerSync(MIB)
                 .setAllowFAllocate(false)

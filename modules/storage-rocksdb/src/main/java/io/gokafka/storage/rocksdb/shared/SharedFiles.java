@@ -47,7 +47,7 @@ final class SharedFiles implements AutoCloseable {
         NavigableSet<Integer> found = folder.files();
         this.folder = folder;
         this.trash = new Trash(folder);
-        this.channels = new ReadChannels(folder, FileDescriptors.ofStorage(settings.maxOpenFiles()) / 2);
+        this.channels = new ReadChannels(folder, FileDescriptors.forStorage(settings.maxOpenFiles()) / 2);
         this.movedFiles = new AtomicInteger(Math.max(checkpoint.movedFiles(), found.isEmpty() ? 0 : -found.first()));
         this.present = new HashSet<>(found);
     }

@@ -74,7 +74,7 @@ final class KafkaGroupSamples {
                 new GroupHeartbeat(
                         "readers",
                         "member-1",
-                        GroupHeartbeat.LEAVE_FOR_A_MOMENT,
+                        GroupHeartbeat.LEAVE_TEMPORARILY,
                         Duration.ZERO,
                         Optional.empty(),
                         Optional.empty(),

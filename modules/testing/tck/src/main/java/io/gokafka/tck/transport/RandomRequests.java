@@ -160,7 +160,7 @@ public final class RandomRequests {
             case Failure failure -> new Failure(failure.code(), failure.message(), failure.leader());
             case Produce(var topic, var _, var partition, var acks, var batch, var timeout, var transaction) ->
                 new Produce(topic, Optional.empty(), partition, acks, batch, timeout, transaction);
-            case ShareFetch fetch -> fetch.atMost(4096); // a transport may lower a large limit
+            case ShareFetch fetch -> fetch.withMaxBytes(4096); // a transport may lower a large limit
             case DescribeQuotas.Result answer -> {
                 var quotas = new HashMap<>(answer.quotas());
                 quotas.values().removeIf(Map::isEmpty);

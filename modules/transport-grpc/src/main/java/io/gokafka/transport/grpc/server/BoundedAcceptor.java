@@ -1,6 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -72,14 +72,14 @@ final class BoundedAcceptor extends NioServerSocketChannel {
         Runnable close = () -> {
             var _ = registered.thenAccept(BoundedAcceptor::closeSoon);
         };
-        Optional<Admission> admission =
-                hasLogins ? guard.admitStranger(from, close) : guard.admitAnonymous(from, close);
-        admission.ifPresent(place -> {
+        Optional<ConnectionSlot> slot =
+                hasLogins ? guard.admitUnauthenticated(from, close) : guard.admitAnonymous(from, close);
+        slot.ifPresent(place -> {
             connection.closeFuture().addListener(_ -> place.closed());
             GuardedConnection guarded = new GuardedConnection(connection, place, registered);
             connection.pipeline().addLast(guarded, first.apply(guarded));
         });
-        return admission.isPresent();
+        return slot.isPresent();
     }
 
     /** Defers the close, because the connection's other handlers may still be being added. */

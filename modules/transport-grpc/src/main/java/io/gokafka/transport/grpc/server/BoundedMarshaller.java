@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortLimits;
 import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.transport.grpc.codec.Failures;
@@ -52,7 +52,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
         CurrentCall call = CurrentCall.get();
         call.bytes().parsing();
         try {
-            Optional<Admission> withoutRights = call.admission().filter(Admission::isWithoutRights);
+            Optional<ConnectionSlot> withoutRights = call.slot().filter(ConnectionSlot::hasNoPermissions);
             if (withoutRights.isEmpty()) {
                 return parse(stream, call, true);
             }
@@ -69,7 +69,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
     }
 
     private M parse(InputStream stream, CurrentCall call, boolean hasRights) {
-        int maxBytes = hasRights ? Integer.MAX_VALUE : PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS;
+        int maxBytes = hasRights ? Integer.MAX_VALUE : PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS;
         byte[] bytes = read(stream, maxBytes, call);
         Descriptor type = prototype.getDescriptorForType();
         int cheap = hasRights ? CHEAP_PARTS : PortLimits.CHEAP_PARTS;
@@ -77,7 +77,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
             return Methods.parse(prototype, bytes);
         }
         call.markCostly();
-        int most = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_RIGHTS;
+        int most = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_PERMISSIONS;
         return onCpuThreads(call, () -> {
             if (MessageParts.exceed(bytes, type, most)) {
                 throw tooLarge("the request contains more than " + most
@@ -119,7 +119,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
 
     private static <T> T onCpuThreads(CurrentCall call, Supplier<T> work) {
         return CpuThreads.REQUESTS.call(
-                List.of(call.admission().map(Admission::user).orElse("")), work);
+                List.of(call.slot().map(ConnectionSlot::user).orElse("")), work);
     }
 
     private static int checked(int bytes, int most) {

@@ -7,7 +7,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Headers;
 import io.grpc.Context;
@@ -53,12 +53,12 @@ final class Callers implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         @Nullable SocketAddress remote = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         @Nullable ConnectionLogin login = call.getAttributes().get(Handshakes.LOGIN);
-        Optional<Admission> admission = Optional.ofNullable(login).map(ConnectionLogin::admission);
-        Optional<Admission> withoutRights;
+        Optional<ConnectionSlot> slot = Optional.ofNullable(login).map(ConnectionLogin::slot);
+        Optional<ConnectionSlot> withoutRights;
         RequestContext caller;
         try {
             Session session = session(login, headers.get(Headers.AUTHORIZATION), text(remote));
-            withoutRights = admission.filter(Admission::isWithoutRights);
+            withoutRights = slot.filter(ConnectionSlot::hasNoPermissions);
             if (withoutRights.isPresent()) {
                 UnprivilegedCalls.awaitTurn(withoutRights.get());
             }
@@ -71,7 +71,7 @@ final class Callers implements ServerInterceptor {
             }
             return new ServerCall.Listener<>() {};
         }
-        CurrentCall.get().begin(call, admission);
+        CurrentCall.get().begin(call, slot);
         Context context = ResponsePace.in(
                 Context.current()
                         .withValues(
@@ -93,7 +93,7 @@ final class Callers implements ServerInterceptor {
         }
         Optional<Session> session = login == null ? Optional.empty() : login.of(authorization);
         if (session.isEmpty() && security.isRequired()) {
-            security.refused(remote, "the client called grpc-addr without credentials");
+            security.logRejection(remote, "the client called grpc-addr without credentials");
             throw new RequestException(
                     ErrorCode.UNAUTHENTICATED,
                     "this broker requires authentication: provide a password, token or client certificate");

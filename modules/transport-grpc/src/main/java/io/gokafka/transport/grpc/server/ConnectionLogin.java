@@ -6,7 +6,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,20 +33,20 @@ final class ConnectionLogin {
         this.logins = logins;
         this.tls = tls;
         this.connection = connection;
-        remote = connection.admission().remote();
+        remote = connection.slot().remote();
     }
 
-    Admission admission() {
-        return connection.admission();
+    ConnectionSlot slot() {
+        return connection.slot();
     }
 
-    /** Authenticates a call by its header, or else by the certificate. Fails like {@link Logins} and {@link Admission#loggedIn}. */
+    /** Authenticates a call by its header, or else by the certificate. Fails like {@link Logins} and {@link ConnectionSlot#loggedIn}. */
     synchronized Optional<Session> of(@Nullable String authorization) throws InterruptedException {
         byte[] sent = authorization == null ? new byte[0] : authorization.getBytes(UTF_8);
         if (session.isEmpty()
                 || !MessageDigest.isEqual(sent, header)
                 || session.get().ended().isPresent()) {
-            if (!admission().received(0)) {
+            if (!slot().received(0)) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the connection was closed; reconnect and try again");
             }
             Optional<Session> next = authorization == null
@@ -65,7 +65,7 @@ final class ConnectionLogin {
     /** Records a call that failed authentication. */
     void refused() {
         if (refusals.incrementAndGet() > MAX_REJECTIONS) {
-            admission().expel("more than " + MAX_REJECTIONS + " calls failed authentication");
+            slot().evict("more than " + MAX_REJECTIONS + " calls failed authentication");
         }
     }
 }

@@ -42,7 +42,7 @@ final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
 
     @Override
     public boolean send(ConsumeResponse message) throws InterruptedException {
-        if (!gate.awaitReadyUnless(limits.reads()::isWanted)) {
+        if (!gate.awaitReadyUnless(limits.reads()::hasWaiters)) {
             return false;
         }
         makeRoom(message.getSerializedSize());

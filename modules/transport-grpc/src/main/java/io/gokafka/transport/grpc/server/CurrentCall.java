@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.Failure;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -20,7 +20,7 @@ final class CurrentCall extends ServerStreamTracer {
 
     private final CallBytes bytes;
     private @Nullable ServerCall<?, ?> call;
-    private Optional<Admission> admission = Optional.empty();
+    private Optional<ConnectionSlot> slot = Optional.empty();
     private boolean isCostly;
 
     /** Creates the state for each call. */
@@ -72,14 +72,14 @@ final class CurrentCall extends ServerStreamTracer {
         };
     }
 
-    void begin(ServerCall<?, ?> call, Optional<Admission> admission) {
+    void begin(ServerCall<?, ?> call, Optional<ConnectionSlot> slot) {
         this.call = call;
-        this.admission = admission;
+        this.slot = slot;
     }
 
     /** Empty without security. */
-    Optional<Admission> admission() {
-        return admission;
+    Optional<ConnectionSlot> slot() {
+        return slot;
     }
 
     void markCostly() {

@@ -2,7 +2,7 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -28,26 +28,26 @@ final class GuardedConnection extends ChannelDuplexHandler {
     private static final int SMALL_READ = 4 << 10;
 
     private final Channel channel;
-    private final Admission admission;
+    private final ConnectionSlot slot;
     private final CompletableFuture<ChannelHandlerContext> registered;
     private long bytesBeforeLogin;
     private boolean awaitsLogin;
     private int pauses;
 
     /** {@code registered} is completed once the connection has its event loop. */
-    GuardedConnection(Channel channel, Admission admission, CompletableFuture<ChannelHandlerContext> registered) {
+    GuardedConnection(Channel channel, ConnectionSlot slot, CompletableFuture<ChannelHandlerContext> registered) {
         this.registered = registered;
         this.channel = channel;
-        this.admission = admission;
+        this.slot = slot;
     }
 
-    Admission admission() {
-        return admission;
+    ConnectionSlot slot() {
+        return slot;
     }
 
-    /** See {@link Admission#loggedIn}. */
+    /** See {@link ConnectionSlot#loggedIn}. */
     void loggedIn(Session session) {
-        admission.loggedIn(session);
+        slot.loggedIn(session);
         channel.eventLoop().execute(() -> {
             if (awaitsLogin) {
                 awaitsLogin = false;
@@ -71,18 +71,18 @@ final class GuardedConnection extends ChannelDuplexHandler {
     }
 
     private boolean mayPass(int count) {
-        if (!admission.received(count)) {
+        if (!slot.received(count)) {
             return false;
         }
-        if (admission.isStranger()) {
+        if (slot.isUnauthenticated()) {
             bytesBeforeLogin += count;
             if (bytesBeforeLogin >= PAUSE_BYTES && !awaitsLogin) {
                 awaitsLogin = true;
                 pause();
             }
-        } else if (count > SMALL_READ && admission.isWithoutRights()) {
+        } else if (count > SMALL_READ && slot.hasNoPermissions()) {
             try {
-                pauseFor(admission.reserve(count));
+                pauseFor(slot.reserve(count));
             } catch (RequestException _) {
                 return false;
             }

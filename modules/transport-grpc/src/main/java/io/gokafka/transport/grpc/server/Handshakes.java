@@ -3,7 +3,7 @@ package io.gokafka.transport.grpc.server;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
@@ -47,7 +47,7 @@ final class Handshakes extends ServerTransportFilter {
         SSLEngine engine = security.tls().orElseThrow().acceptClient();
         engine.setWantClientAuth(true);
         engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
-        SslHandler tls = new SslHandler(engine, connection.admission().handshakes());
+        SslHandler tls = new SslHandler(engine, connection.slot().handshakes());
         tls.setHandshakeTimeoutMillis(0); // the guard enforces the deadline
         ChannelHandler quiet = new Quiet();
         String remote = Callers.text(channel.remoteAddress());
@@ -67,19 +67,15 @@ final class Handshakes extends ServerTransportFilter {
 
     /** Unless security is required, a client needs no login and may keep an idle connection. */
     private void enter(GuardedConnection connection) {
-        Admission admission = connection.admission();
-        admission.handshakeDone();
+        ConnectionSlot slot = connection.slot();
+        slot.handshakeDone();
         try {
             if (!security.isRequired()) {
                 connection.loggedIn(Session.ANONYMOUS);
             }
         } catch (RequestException e) {
             // A broker or another user may still get a slot by logging in.
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "No connection slot for {0} yet: {1}",
-                    admission.remote(),
-                    e.getMessage());
+            LOG.log(System.Logger.Level.DEBUG, "No connection slot for {0} yet: {1}", slot.remote(), e.getMessage());
         }
     }
 

@@ -13,7 +13,7 @@ record LimitedRequests(Requests broker, int maxFetchBytes) implements Requests {
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         return request instanceof Fetch fetch
-                ? (CompletableFuture<R>) broker.submit(fetch.atMost(maxFetchBytes), context)
+                ? (CompletableFuture<R>) broker.submit(fetch.withMaxBytes(maxFetchBytes), context)
                 : broker.submit(request, context);
     }
 }

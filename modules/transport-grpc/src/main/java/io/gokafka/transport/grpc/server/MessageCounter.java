@@ -120,7 +120,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
 
     @Override
     public String user() {
-        return connection.admission().user();
+        return connection.slot().user();
     }
 
     @Override
@@ -153,7 +153,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Resetting calls from {0}: {1}",
-                    connection.admission().remote(),
+                    connection.slot().remote(),
                     why);
         }
     }

@@ -94,12 +94,12 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
     /** Whether the port has a slot for a plaintext client. */
     private boolean enterAnonymously() {
         try {
-            if (connection.admission().isStranger()) {
+            if (connection.slot().isUnauthenticated()) {
                 connection.loggedIn(Session.ANONYMOUS);
             }
             return true;
         } catch (RequestException e) {
-            connection.admission().expel(e.getMessage() + "; see grpc-max-connections");
+            connection.slot().evict(e.getMessage() + "; see grpc-max-connections");
             return false;
         }
     }

@@ -98,10 +98,10 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     private Request<R> limited(T request) {
         if (request instanceof ShareFetch fetch) {
-            return (Request<R>) fetch.atMost(ResponsePace.current().limit(limits.answers()));
+            return (Request<R>) fetch.withMaxBytes(ResponsePace.current().limit(limits.answers()));
         }
         return request instanceof Fetch fetch
-                ? (Request<R>) fetch.atMost(ResponsePace.current().limit(limits.answers()))
+                ? (Request<R>) fetch.withMaxBytes(ResponsePace.current().limit(limits.answers()))
                 : request;
     }
 

@@ -1,24 +1,24 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.RequestException;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.ServerCall;
 import java.time.Duration;
 
 /** Throttles the calls and messages of a user who has no permissions at all, and charges that user for the work. */
 final class UnprivilegedCalls<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
-    private final Admission admission;
+    private final ConnectionSlot slot;
     private boolean hasTurn = true; // the call's own turn covers its first message
 
-    UnprivilegedCalls(ServerCall.Listener<Q> call, Admission admission) {
+    UnprivilegedCalls(ServerCall.Listener<Q> call, ConnectionSlot slot) {
         super(call);
-        this.admission = admission;
+        this.slot = slot;
     }
 
-    /** Fails like {@link Admission#reserve}. */
-    static void awaitTurn(Admission admission) throws InterruptedException {
-        Duration wait = admission.reserve(0);
+    /** Fails like {@link ConnectionSlot#reserve}. */
+    static void awaitTurn(ConnectionSlot slot) throws InterruptedException {
+        Duration wait = slot.reserve(0);
         if (wait.isPositive()) {
             Thread.sleep(wait);
         }
@@ -27,11 +27,11 @@ final class UnprivilegedCalls<Q> extends ForwardingServerCallListener.SimpleForw
     @Override
     public void onMessage(Q message) {
         try {
-            if (!hasTurn && admission.isWithoutRights()) {
-                awaitTurn(admission);
+            if (!hasTurn && slot.hasNoPermissions()) {
+                awaitTurn(slot);
             }
         } catch (RequestException | InterruptedException _) {
-            admission.expel("the client has no permissions and exceeded its rate limit");
+            slot.evict("the client has no permissions and exceeded its rate limit");
             return;
         }
         hasTurn = false;
@@ -45,7 +45,7 @@ final class UnprivilegedCalls<Q> extends ForwardingServerCallListener.SimpleForw
     }
 
     private void charged(Runnable work) {
-        Runnable charge = admission.beginWork(0);
+        Runnable charge = slot.beginWork(0);
         try {
             work.run();
         } finally {

@@ -91,7 +91,7 @@ public final class Login {
         response.setMechanisms(mechanisms);
         if (!response.mechanisms().contains(request.mechanism())) {
             logins.get()
-                    .refused(
+                    .logRejection(
                             remote,
                             "this listener supports the SASL mechanisms " + response.mechanisms() + ", not "
                                     + request.mechanism());
@@ -146,7 +146,7 @@ public final class Login {
     /** Responds to one SASL message; throws {@link RequestException} if authentication fails. */
     public byte[] step(byte[] message) throws InterruptedException {
         SaslExchange running = Objects.requireNonNull(exchange);
-        byte[] answer = running.answer(message);
+        byte[] answer = running.respond(message);
         Optional<Session> next = running.session();
         if (next.isPresent()) {
             if (session.filter(before -> !before.user().equals(next.get().user()))

@@ -43,10 +43,10 @@ final class HeartbeatCheck {
     }
 
     private static Optional<String> going(ConsumerGroupHeartbeatRequestData request) {
-        if (request.memberEpoch() < GroupHeartbeat.LEAVE_FOR_A_MOMENT) {
+        if (request.memberEpoch() < GroupHeartbeat.LEAVE_TEMPORARILY) {
             return Optional.of("invalid member epoch " + request.memberEpoch());
         }
-        if (request.memberEpoch() == GroupHeartbeat.LEAVE_FOR_A_MOMENT && request.instanceId() == null) {
+        if (request.memberEpoch() == GroupHeartbeat.LEAVE_TEMPORARILY && request.instanceId() == null) {
             return Optional.of("only a static member (one with an instance ID) can leave temporarily");
         }
         return Optional.empty();

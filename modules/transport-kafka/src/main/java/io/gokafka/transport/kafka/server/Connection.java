@@ -2,7 +2,7 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortLimits;
 import io.gokafka.common.thread.DeferredWakeUps;
 import io.gokafka.transport.kafka.api.Login;
@@ -45,7 +45,7 @@ final class Connection {
     private static final int SWEEPS_AFTER_END = 10;
 
     private final SocketChannel channel;
-    private final Admission admission;
+    private final ConnectionSlot slot;
     private final ConnectionLimits limits;
     private final Link link;
     private final Throttle throttle;
@@ -83,17 +83,17 @@ final class Connection {
     Connection(
             SocketChannel channel,
             ByteBuffer received,
-            Admission admission,
+            ConnectionSlot slot,
             Entrance entrance,
             ConnectionLimits limits,
             Consumer<Connection> onEnd) {
         this.channel = channel;
-        this.admission = admission;
+        this.slot = slot;
         this.limits = limits;
-        remote = admission.remote();
+        remote = slot.remote();
         this.badClients = limits.badClients();
         this.wrongProtocolReply = limits.wrongProtocolReply();
-        link = new Link(channel, received, admission, entrance);
+        link = new Link(channel, received, slot, entrance);
         throttle = new Throttle(entrance.security().quotas(), limits.nanos());
 
         this.onEnd = onEnd;
@@ -167,7 +167,7 @@ final class Connection {
         if (!frames.awaitNext()) {
             return false;
         }
-        if (admission.isWithoutRights()) {
+        if (slot.hasNoPermissions()) {
             return takeWithoutRights(login);
         }
         return frames.isProduceNext() ? takeProduceRequests(login) : takeOne(login);
@@ -215,12 +215,12 @@ final class Connection {
     /** The request waits for its turn before it is allocated memory. */
     private boolean takeWithoutRights(Login login) throws IOException, InterruptedException {
         int size = frames.nextSize();
-        if (size > PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS) {
+        if (size > PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS) {
             link.refused("the request is " + size + " bytes long, but users without any permissions are limited to "
-                    + PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS + "; grant permissions with 'gokafka acls allow'");
+                    + PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS + "; grant permissions with 'gokafka acls allow'");
             return false;
         }
-        Duration wait = admission.reserve(Math.max(0, size));
+        Duration wait = slot.reserve(Math.max(0, size));
         if (wait.isPositive()) {
             Thread.sleep(wait);
         }
@@ -272,7 +272,7 @@ final class Connection {
             PendingAnswer pending = isWithoutRights
                     ? dispatchAndCharge(frame, login, throttled)
                     : dispatcher.dispatch(frame, remote, login, throttled);
-            if (admission.isStranger()) {
+            if (slot.isUnauthenticated()) {
                 link.noteLogin();
             }
             if (frame.api().givesMemoryBack() || isIdle(frame)) {
@@ -300,7 +300,7 @@ final class Connection {
     /** The time that a long poll spends waiting is not charged as work. */
     private PendingAnswer dispatchAndCharge(Frame frame, Login login, @Nullable ThrottledProduce throttled)
             throws InterruptedException {
-        Runnable charge = admission.beginWork(frame.bytes().limit());
+        Runnable charge = slot.beginWork(frame.bytes().limit());
         CompletableFuture<?> work = CompletableFuture.completedFuture(true);
         try {
             PendingAnswer pending = dispatcher.dispatch(frame, remote, login, throttled);
@@ -421,7 +421,7 @@ final class Connection {
             drain();
         }
         sweepsWhileWriting = progress.isWriting() ? sweepsWhileWriting + 1 : 0;
-        if (sweepsWhileWriting > SWEEPS_TO_READ && admission.isWithoutRights()) {
+        if (sweepsWhileWriting > SWEEPS_TO_READ && slot.hasNoPermissions()) {
             expel("the client has no permissions and is not reading its responses");
         }
         if (progress.isStale(idleTimeout)) {

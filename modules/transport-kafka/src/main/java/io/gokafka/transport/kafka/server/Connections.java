@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Security;
 import io.gokafka.common.file.FileDescriptors;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
 import io.gokafka.common.thread.CryptoThreads;
@@ -64,15 +64,15 @@ final class Connections {
         Runnable cutOff = () -> {
             var _ = served.thenAccept(Connection::cutOff);
         };
-        Optional<Admission> admission = Optional.empty();
+        Optional<ConnectionSlot> slot = Optional.empty();
         try {
-            admission = closed ? Optional.empty() : admit(channel, entrance, cutOff);
-            if (admission.isPresent()) {
-                served.complete(serve(channel, received, entrance, admission.get()));
+            slot = closed ? Optional.empty() : admit(channel, entrance, cutOff);
+            if (slot.isPresent()) {
+                served.complete(serve(channel, received, entrance, slot.get()));
             }
         } finally {
             if (!served.isDone()) {
-                admission.ifPresent(Admission::closed);
+                slot.ifPresent(ConnectionSlot::closed);
                 if (closed) {
                     Link.resetAtClose(channel);
                 }
@@ -81,34 +81,35 @@ final class Connections {
         }
     }
 
-    private Optional<Admission> admit(SocketChannel channel, Entrance entrance, Runnable cutOff) throws IOException {
+    private Optional<ConnectionSlot> admit(SocketChannel channel, Entrance entrance, Runnable cutOff)
+            throws IOException {
         int wanted = running.maxKafkaConnections().orElse(configured);
         if (wanted != most) {
             most = wanted;
             guard.limitConnections(FileDescriptors.connections("max.connections", wanted, 3));
         }
         InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
-        Optional<Admission> admission = entrance.protocol() == Protocol.PLAINTEXT
+        Optional<ConnectionSlot> slot = entrance.protocol() == Protocol.PLAINTEXT
                 ? guard.admitAnonymous(remote, cutOff)
-                : guard.admitStranger(remote, cutOff);
+                : guard.admitUnauthenticated(remote, cutOff);
         boolean wasFull = full;
-        full = admission.isEmpty() && guard.isFull();
+        full = slot.isEmpty() && guard.isFull();
         if (full && !wasFull) {
             LOG.log(
                     Level.WARNING,
                     "Rejecting new connections: the limit of {0} has been reached; see kafka-max-connections and max.connections",
                     most);
         }
-        return admission;
+        return slot;
     }
 
-    private Connection serve(SocketChannel channel, ByteBuffer received, Entrance entrance, Admission admission)
+    private Connection serve(SocketChannel channel, ByteBuffer received, Entrance entrance, ConnectionSlot slot)
             throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-        Connection connection = new Connection(channel, received, admission, entrance, limits, ended -> {
+        Connection connection = new Connection(channel, received, slot, entrance, limits, ended -> {
             open.remove(ended);
-            admission.closed();
+            slot.closed();
         });
         open.add(connection);
         connection.start();

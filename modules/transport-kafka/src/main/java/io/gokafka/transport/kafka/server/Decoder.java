@@ -66,7 +66,7 @@ final class Decoder {
 
     /** Decodes a body of any size. This can take seconds of CPU time. */
     static <Q extends ApiMessage> Q body(Api<Q> api, short version, ByteBuffer bytes, boolean hasRights) {
-        int parts = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_RIGHTS;
+        int parts = hasRights ? PortLimits.PARTS : PortLimits.PARTS_WITHOUT_PERMISSIONS;
         try {
             KeyedArrays.check(api.key(), version, bytes, parts);
         } catch (BadRequestException e) {

@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Endpoint;
 import io.gokafka.transport.kafka.api.Login;
@@ -38,7 +38,7 @@ record Entrance(
     }
 
     /** Wraps an accepted connection in TLS, if the listener uses it. Nothing is sent yet. */
-    Optional<TlsChannel> encrypt(ByteChannel channel, Admission admission) {
+    Optional<TlsChannel> encrypt(ByteChannel channel, ConnectionSlot slot) {
         if (!protocol.hasTls()) {
             return Optional.empty();
         }
@@ -48,7 +48,7 @@ record Entrance(
         } else if (protocol == Protocol.SSL) {
             engine.setWantClientAuth(true);
         }
-        return Optional.of(new TlsChannel(channel, engine, admission));
+        return Optional.of(new TlsChannel(channel, engine, slot));
     }
 
     /**

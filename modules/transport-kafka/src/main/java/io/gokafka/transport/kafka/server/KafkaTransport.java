@@ -70,7 +70,8 @@ public final class KafkaTransport implements Transport {
                         Math.max(settings.maxRequestBytes(), maxRequestBytes),
                         Math.max(HeapScale.HEAP.scale(100 << 20), maxRequestBytes)),
                 new RequestMemory(settings.maxInFlightBytes(), System::nanoTime),
-                new RequestMemory(HeapScale.HEAP.shrink(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS), System::nanoTime),
+                new RequestMemory(
+                        HeapScale.HEAP.shrink(4 * PortLimits.REQUEST_BYTES_WITHOUT_PERMISSIONS), System::nanoTime),
                 new BadClientLog(System::nanoTime, BETWEEN_LINES),
                 new UnservedClients(System::nanoTime),
                 new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),

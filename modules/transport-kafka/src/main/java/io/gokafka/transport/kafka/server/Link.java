@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
-import io.gokafka.common.port.Admission;
+import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Link {
     private final Entrance entrance;
     private final FirstBytes firstBytes;
     private final Optional<TlsChannel> tls;
-    private final Admission admission;
+    private final ConnectionSlot slot;
     private final ReadableByteChannel in;
     private volatile Optional<Login> login = Optional.empty();
     private int requestsBeforeLogin; // reader thread only
@@ -41,16 +41,16 @@ final class Link {
     /**
      * @param received the bytes already read from the socket; empty with TLS
      */
-    Link(SocketChannel socket, ByteBuffer received, Admission admission, Entrance entrance) {
+    Link(SocketChannel socket, ByteBuffer received, ConnectionSlot slot, Entrance entrance) {
         this.socket = socket;
-        this.admission = admission;
+        this.slot = slot;
         this.entrance = entrance;
-        remote = admission.remote();
+        remote = slot.remote();
         firstBytes = new FirstBytes(socket);
-        tls = entrance.encrypt(firstBytes, admission);
+        tls = entrance.encrypt(firstBytes, slot);
         in = tls.isPresent()
                 ? tls.get()
-                : admission.counting(received.hasRemaining() ? new PrefixedChannel(received, socket) : socket);
+                : slot.counting(received.hasRemaining() ? new PrefixedChannel(received, socket) : socket);
     }
 
     ReadableByteChannel in() {
@@ -88,7 +88,7 @@ final class Link {
         try {
             Login begun = entrance.enter(tls, remote);
             login = Optional.of(begun);
-            admission.handshakeDone();
+            slot.handshakeDone();
             noteLogin();
             return begun;
         } catch (SSLException e) {
@@ -120,12 +120,12 @@ final class Link {
         Optional<Session> session = login.flatMap(Login::session);
         if (session.isEmpty()) {
             if (++requestsBeforeLogin > MAX_REQUESTS_BEFORE_LOGIN) {
-                admission.expel(
+                slot.evict(
                         "the client sent more than " + MAX_REQUESTS_BEFORE_LOGIN + " requests before authenticating");
             }
-        } else if (admission.isStranger()) {
+        } else if (slot.isUnauthenticated()) {
             try {
-                admission.loggedIn(session.get());
+                slot.loggedIn(session.get());
             } catch (RequestException e) {
                 refused(e.getMessage() + (e.code() == ErrorCode.OVERLOADED ? "; see kafka-max-connections" : ""));
                 throw e;
@@ -153,7 +153,7 @@ final class Link {
     /** Logs why the connection is being closed. */
     void refused(String why) {
         entrance.security()
-                .refused(
+                .logRejection(
                         remote,
                         login.flatMap(Login::session)
                                         .map(session -> "user '" + session.user() + "': ")

@@ -109,7 +109,7 @@ final class RequestMemory {
         @Override
         public void close() {
             if (released.compareAndSet(false, true)) {
-                budget.giveBack(bytes);
+                budget.release(bytes);
                 free.release(bytes);
                 grant.ifPresent(SlowRequestMemory.Grant::close);
             }

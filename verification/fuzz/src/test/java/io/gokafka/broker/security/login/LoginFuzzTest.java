@@ -64,7 +64,7 @@ class LoginFuzzTest {
 
     @Test
     void scram() throws Exception {
-        Fuzz.of("scram-first", bytes -> scramExchange().answer(bytes))
+        Fuzz.of("scram-first", bytes -> scramExchange().respond(bytes))
                 .asText()
                 .refusesWith(RequestException.class)
                 .samples(FIRST, "y,a=a=2Cb,n=a=2Cb,r=x,tokenauth=false")
@@ -72,8 +72,8 @@ class LoginFuzzTest {
                 .run();
         Fuzz.of("scram-final", bytes -> {
                     SaslExchange exchange = scramExchange();
-                    exchange.answer(FIRST.getBytes(UTF_8));
-                    Optional<Boolean> result = wellFormed(() -> exchange.answer(bytes));
+                    exchange.respond(FIRST.getBytes(UTF_8));
+                    Optional<Boolean> result = wellFormed(() -> exchange.respond(bytes));
                     // The last character of the proof has two bits that Base64 ignores, and the padding may be left
                     // out.
                     String proven = FINAL.substring(0, FINAL.length() - 2);
@@ -97,7 +97,7 @@ class LoginFuzzTest {
     void passwords() throws Exception {
         Fuzz.of(
                         "sasl-plain",
-                        bytes -> wellFormed(() -> logins().sasl("PLAIN", "h:1").answer(bytes)))
+                        bytes -> wellFormed(() -> logins().sasl("PLAIN", "h:1").respond(bytes)))
                 .asText()
                 .samples("\0user\0pencil", "user\0user\0pencil")
                 .inputs(100)

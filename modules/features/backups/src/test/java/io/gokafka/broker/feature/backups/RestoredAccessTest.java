@@ -75,8 +75,8 @@ final class RestoredAccessTest {
 
             restore(fresh);
 
-            assertTrue(users(fresh).credentials("admin").getFirst().isOf("current"));
-            assertTrue(users(fresh).credentials("ops").getFirst().isOf("newest"));
+            assertTrue(users(fresh).credentials("admin").getFirst().matches("current"));
+            assertTrue(users(fresh).credentials("ops").getFirst().matches("newest"));
             assertEquals(deletions, security(fresh).deletions());
         }
     }

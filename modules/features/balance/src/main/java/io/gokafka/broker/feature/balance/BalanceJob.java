@@ -81,7 +81,7 @@ final class BalanceJob {
         Plan plan = cluster.compute(
                 () -> Planner.balance(stats.toLayout(image, members, new Health(cluster, image)::hasLeader)));
         List<DescribeBalance.Step> shown = plan.steps().stream()
-                .limit(DescribeBalance.MOST_STEPS)
+                .limit(DescribeBalance.MAX_STEPS)
                 .map(step -> new DescribeBalance.Step(
                         new TopicPartition(step.topic(), step.partition()),
                         step.from(),

@@ -59,7 +59,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     /** A redrive commits in transactions, so any other commit to its group is a reset. */
     private static StoredOffset keepingSentLetters(Group group, TopicPartition partition, StoredOffset reset) {
         StoredOffset before =
-                RedriveProgress.isKeptBy(group.name()) ? group.offsets().get(partition) : null;
+                RedriveProgress.isProgressGroup(group.name()) ? group.offsets().get(partition) : null;
         boolean isOfSameTopic = before != null
                 && before.topic().map(TopicMark::id).equals(reset.topic().map(TopicMark::id));
         return before != null && isOfSameTopic

@@ -92,7 +92,7 @@ record OffsetExpiration(
     /** A group with members keeps the offsets of the topics that a member subscribes to (KIP-496), and all offsets while those topics are unknown. */
     private Predicate<String> topicsInUse(Group group) {
         // Without its progress, the next redrive would send all dead letters a second time.
-        if (RedriveProgress.isKeptBy(group.name())) {
+        if (RedriveProgress.isProgressGroup(group.name())) {
             return _ -> true;
         }
         if (!checks.hasMembers(group)) {

@@ -47,12 +47,12 @@ final class RequestLimits {
         nameProblem("member ID", request.memberId()).ifPresent(problem -> {
             throw invalid(problem);
         });
-        if (request.memberEpoch() < GroupHeartbeat.LEAVE_FOR_A_MOMENT) {
+        if (request.memberEpoch() < GroupHeartbeat.LEAVE_TEMPORARILY) {
             throw invalid("invalid member epoch " + request.memberEpoch()
                     + ": must be -2 or -1 to leave, 0 to join, or positive");
         }
         check(request.extras());
-        if (request.memberEpoch() == GroupHeartbeat.LEAVE_FOR_A_MOMENT
+        if (request.memberEpoch() == GroupHeartbeat.LEAVE_TEMPORARILY
                 && request.extras().instanceId().isEmpty()) {
             throw invalid("only a static member (one with an instance ID) can leave temporarily");
         }
@@ -141,7 +141,7 @@ final class RequestLimits {
 
     private static void checkOffset(TopicPartition partition, CommittedOffset offset) {
         checkTopic(partition.topic());
-        if (partition.partition() < 0 || offset.offset() < CommittedOffset.LOWEST) {
+        if (partition.partition() < 0 || offset.offset() < CommittedOffset.MIN_OFFSET) {
             throw invalid("invalid offset " + offset.offset() + " for " + partition
                     + ": the partition must be at least 0, and the offset at least 0, -1 (latest) or -2 (earliest)");
         }

@@ -113,7 +113,7 @@ final class SimulatedMember implements Reader {
         }
         owned.clear();
         try {
-            GroupWorld.result(world.send(id, GroupHeartbeat.LEAVE_FOR_A_MOMENT, extras));
+            GroupWorld.result(world.send(id, GroupHeartbeat.LEAVE_TEMPORARILY, extras));
         } catch (RequestException e) {
             assertNotEquals(ErrorCode.INTERNAL, e.code());
         }

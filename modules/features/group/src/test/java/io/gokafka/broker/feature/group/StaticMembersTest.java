@@ -35,8 +35,8 @@ final class StaticMembersTest {
     void theSuccessorTakesOverWithoutARebalance() {
         int epoch = world.describe().epoch();
         assertEquals(
-                GroupHeartbeat.LEAVE_FOR_A_MOMENT,
-                result(send("a1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, "alice")).memberEpoch());
+                GroupHeartbeat.LEAVE_TEMPORARILY,
+                result(send("a1", GroupHeartbeat.LEAVE_TEMPORARILY, "alice")).memberEpoch());
         assertEquals(2, world.describe().members().size());
         GroupHeartbeat.Result back = result(send("a2", GroupHeartbeat.JOIN, "alice"));
         assertEquals(Optional.of(List.of(partitionsUpTo("t", 2))), back.assignment());
@@ -58,12 +58,12 @@ final class StaticMembersTest {
     @Test
     void aNameThatNobodyHasIsUnknown() {
         failure(ErrorCode.UNKNOWN_MEMBER, send("c1", 2, "carol"));
-        failure(ErrorCode.UNKNOWN_MEMBER, send("c1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, "carol"));
+        failure(ErrorCode.UNKNOWN_MEMBER, send("c1", GroupHeartbeat.LEAVE_TEMPORARILY, "carol"));
     }
 
     @Test
     void nobodyGetsThePartitionsOfOneThatLeftForAMomentUntilItsSessionEnds() {
-        result(send("a1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, "alice"));
+        result(send("a1", GroupHeartbeat.LEAVE_TEMPORARILY, "alice"));
         world.pass(Duration.ofSeconds(9));
         assertEquals(2, world.describe().members().size());
         world.stay("b1", 2);
@@ -79,7 +79,7 @@ final class StaticMembersTest {
 
     @Test
     void oneThatLeftForAMomentIsStillAwayAfterAFailOver() {
-        result(send("a1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, "alice"));
+        result(send("a1", GroupHeartbeat.LEAVE_TEMPORARILY, "alice"));
         world.failOver();
         assertEquals(
                 2,
@@ -93,12 +93,12 @@ final class StaticMembersTest {
     void onlyAStaticMemberCanLeaveForAMoment() {
         failure(
                 ErrorCode.INVALID_REQUEST,
-                world.send("a1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, GroupHeartbeat.Extras.NONE));
+                world.send("a1", GroupHeartbeat.LEAVE_TEMPORARILY, GroupHeartbeat.Extras.NONE));
     }
 
     @Test
     void theFormerMemberCannotCommit() {
-        result(send("a1", GroupHeartbeat.LEAVE_FOR_A_MOMENT, "alice"));
+        result(send("a1", GroupHeartbeat.LEAVE_TEMPORARILY, "alice"));
         result(send("a2", GroupHeartbeat.JOIN, "alice"));
         var former = Optional.of(new CommitOffsets.Member("a1", 2, Optional.of("alice")));
         failure(ErrorCode.FENCED_INSTANCE_ID, world.commit(former, partitionsUpTo("t", 1)[0], 1));

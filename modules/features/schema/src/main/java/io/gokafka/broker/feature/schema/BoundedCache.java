@@ -37,11 +37,11 @@ final class BoundedCache<K, V> {
 
     synchronized void remove(K key) {
         Entry<V> removed = entries.remove(key);
-        memory.giveBack(removed == null ? 0 : removed.weight());
+        memory.release(removed == null ? 0 : removed.weight());
     }
 
     synchronized void clear() {
         entries.clear();
-        memory.giveBack(memory.used());
+        memory.release(memory.used());
     }
 }

@@ -78,7 +78,7 @@ final class ShareSessionHandler {
         Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(id, request.partitions(), topics);
         CompletableFuture<Void> released = releaseIfClosed(id, request.sessionEpoch());
         ShareFetch limited =
-                services.kernel().security().quotas().limit(request, client).atMost(MAX_BYTES);
+                services.kernel().security().quotas().limit(request, client).withMaxBytes(MAX_BYTES);
         BlockingHandler<ShareFetch, ShareFetch.Result> fetching = (_, _) -> {
             released.join();
             return new FetchAttempt(services, queues, limited, step, topics, acknowledged).run();

@@ -119,7 +119,7 @@ public final class Archives implements AutoCloseable {
         int taken = Math.clamp(bytes, 0, limits.transferBytes());
         transfers.acquire(taken);
         // A transfer waits for its turn without a timeout. Other readers get less memory while it runs.
-        try (var _ = memory.reserveAnyway(bytes)) {
+        try (var _ = memory.forceReserve(bytes)) {
             return transfer.run();
         } finally {
             transfers.release(taken);

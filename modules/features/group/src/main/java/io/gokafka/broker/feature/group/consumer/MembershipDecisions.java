@@ -50,7 +50,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 said.<Set<TopicPartition>>map(o -> o).or(() -> lastOwned.map(o -> o));
         return switch (request.memberEpoch()) {
             case GroupHeartbeat.LEAVE -> leave(group, request, now);
-            case GroupHeartbeat.LEAVE_FOR_A_MOMENT -> leaveForAMoment(group, request);
+            case GroupHeartbeat.LEAVE_TEMPORARILY -> leaveForAMoment(group, request);
             case GroupHeartbeat.JOIN -> proceed(group, request, caller, joining(group, request, caller), owned, now);
             default -> proceed(group, request, caller, staying(group, request, owned), owned, now);
         };
@@ -133,7 +133,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         List<GroupRecord> changes = member.isAway()
                 ? List.of()
                 : List.of(new GroupRecord.Membership(group.name(), id, Optional.of(member.away())));
-        return left(group, changes, GroupHeartbeat.LEAVE_FOR_A_MOMENT);
+        return left(group, changes, GroupHeartbeat.LEAVE_TEMPORARILY);
     }
 
     private Outcome<GroupHeartbeat.Result> left(Group group, List<GroupRecord> changes, int epoch) {

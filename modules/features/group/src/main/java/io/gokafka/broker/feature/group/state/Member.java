@@ -13,7 +13,7 @@ import java.util.SortedSet;
  * @param identity its identity
  * @param rebalanceTimeout how long it may take to revoke partitions
  * @param subscription its subscription
- * @param epoch the group epoch that it has reached, or {@link GroupHeartbeat#LEAVE_FOR_A_MOMENT} while it is away
+ * @param epoch the group epoch that it has reached, or {@link GroupHeartbeat#LEAVE_TEMPORARILY} while it is away
  * @param previousEpoch its previous epoch, which is also accepted because a response may be lost
  * @param assigned the partitions that it may read
  * @param revoking the partitions that it has been told to revoke, but has not yet
@@ -88,13 +88,13 @@ public record Member(
 
     /** This member after it leaves temporarily. It reads nothing, but its assignment is reserved for it. */
     public Member away() {
-        int nowhere = GroupHeartbeat.LEAVE_FOR_A_MOMENT;
+        int nowhere = GroupHeartbeat.LEAVE_TEMPORARILY;
         return new Member(
                 identity, rebalanceTimeout, subscription, nowhere, nowhere, assigned, PartitionSets.NONE, classic);
     }
 
     public boolean isAway() {
-        return epoch == GroupHeartbeat.LEAVE_FOR_A_MOMENT;
+        return epoch == GroupHeartbeat.LEAVE_TEMPORARILY;
     }
 
     /** Whether the member has exactly its target. */

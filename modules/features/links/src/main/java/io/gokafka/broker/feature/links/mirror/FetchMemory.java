@@ -47,7 +47,7 @@ final class FetchMemory {
     }
 
     void giveBack(long bytes) {
-        uncommitted.giveBack(bytes);
+        uncommitted.release(bytes);
     }
 
     /** Copies the batches into their own buffer. A slice would pin a whole large response in memory while counting only its own size. */

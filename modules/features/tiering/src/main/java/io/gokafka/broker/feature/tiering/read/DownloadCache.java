@@ -295,7 +295,7 @@ final class DownloadCache {
             if (entry.state == State.LOADED && mayGo.test(entry)) {
                 entry.value = null;
                 oldest.remove();
-                memory.giveBack(entry.part.bytes());
+                memory.release(entry.part.bytes());
             }
         }
         return memory.available() >= bytes;
@@ -332,7 +332,7 @@ final class DownloadCache {
         entry.endedAt = now;
         entry.askedAt = now;
         if (value == null) {
-            memory.giveBack(entry.part.bytes());
+            memory.release(entry.part.bytes());
         }
         beginWaiting();
         List<Runnable> wakes = List.copyOf(entry.wakes);
@@ -357,7 +357,7 @@ final class DownloadCache {
             if (entry.state != State.DOWNLOADING && entry.leases == 0 && idle > keptFor(entry)) {
                 each.remove();
                 waiting.remove(entry);
-                memory.giveBack(entry.state == State.LOADED ? entry.part.bytes() : 0);
+                memory.release(entry.state == State.LOADED ? entry.part.bytes() : 0);
             }
         }
         beginWaiting();

@@ -147,7 +147,7 @@ final class LeaderSteps {
         List<TieredObject> objects = merges.next(list);
         if (!objects.isEmpty()) {
             replace(list, () -> {
-                try (var _ = parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + MergePlan.MAX_BYTES)) {
+                try (var _ = parts.memory().forceReserve(ObjectBuilder.MAX_BYTES + MergePlan.MAX_BYTES)) {
                     return put(merges.build(objects, term, list.changes()));
                 }
             });

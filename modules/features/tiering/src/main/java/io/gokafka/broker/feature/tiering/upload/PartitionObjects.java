@@ -42,7 +42,7 @@ final class PartitionObjects {
     record Built(Upload upload, List<TierList.Term> terms) {}
 
     Reservation reserveObject(long from) {
-        return parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(from));
+        return parts.memory().forceReserve(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(from));
     }
 
     Built build(long from, long limit, long objectTerm, long number) {
@@ -82,14 +82,14 @@ final class PartitionObjects {
     /** Damage to an object's deleted records does no harm. */
     private void verifyRest(TieredObject object, long offset) throws InterruptedException {
         for (Footer.Chunk chunk : parts.store().footer(tier.log(), object).from(offset)) {
-            try (var _ = parts.memory().reserveAnyway(chunk.size())) {
+            try (var _ = parts.memory().forceReserve(chunk.size())) {
                 var _ = parts.store().batches(tier.log(), object, chunk);
             }
         }
     }
 
     void verify(TieredObject object) throws InterruptedException {
-        try (var _ = parts.memory().reserveAnyway(object.size())) {
+        try (var _ = parts.memory().forceReserve(object.size())) {
             parts.store().verify(tier.log(), object);
         }
     }

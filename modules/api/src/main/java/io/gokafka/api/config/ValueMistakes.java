@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Detects common mistakes in a setting's value, namely syntax from other file formats and missing units. All methods are pure. */
 @Internal
-public final class ValueSlips {
+public final class ValueMistakes {
     private static final Pattern QUOTED = Pattern.compile("(?s)[\"'\u201c\u201e\u2018].*[\"'\u201c\u201d\u2019]");
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\s*\\+?[1-9]\\d{0,2}\\s*");
     private static final Pattern COMMENT = Pattern.compile("\\s(#|//|;)");
@@ -14,7 +14,7 @@ public final class ValueSlips {
     private static final Pattern SPACED_KEY =
             Pattern.compile("^(?=[^=]*[^\\p{ASCII}])[\\h\\u200B]*+([\\w.-]++)[\\h\\u200B]*+=");
 
-    private ValueSlips() {}
+    private ValueMistakes() {}
 
     /** A hint if the value is quoted, or is followed by what looks like a comment. */
     public static Optional<String> advice(String value) {

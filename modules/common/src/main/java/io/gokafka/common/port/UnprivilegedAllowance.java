@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * The allowance on one port for users with no permissions. None of their requests can succeed, so they get only what a client needs to
  * discover that. Thread-safe.
  */
-final class UsersWithoutRights {
+final class UnprivilegedAllowance {
     /** The total bytes that all such users' open connections may have sent, which bounds the memory of their unfinished requests. */
     static final long MAX_BYTES = Math.min(16 << 20, HeapScale.HEAP.scale(64 << 20));
 
@@ -41,7 +41,7 @@ final class UsersWithoutRights {
     /** The time until which the allowance is spent. */
     private final Map<Queue, Long> spentUntil = new HashMap<>();
 
-    private final Map<Admission, Long> sent = new HashMap<>();
+    private final Map<ConnectionSlot, Long> sent = new HashMap<>();
     private long sentByAll;
 
     /** Spends the allowance for a request. Returns how long the request must wait, in nanoseconds; empty if that is too long. */
@@ -67,8 +67,8 @@ final class UsersWithoutRights {
     }
 
     /** Counts received bytes. If the total is too high, returns the connection to close, which is the one that has sent the most. */
-    synchronized Optional<Admission> received(Admission connection, long bytes) {
-        if (connection.stage() == Admission.Stage.CLOSED) {
+    synchronized Optional<ConnectionSlot> received(ConnectionSlot connection, long bytes) {
+        if (connection.stage() == ConnectionSlot.Stage.CLOSED) {
             return Optional.empty();
         }
         sent.merge(connection, bytes, Long::sum);
@@ -76,13 +76,13 @@ final class UsersWithoutRights {
         if (sentByAll <= MAX_BYTES) {
             return Optional.empty();
         }
-        Admission heaviest =
+        ConnectionSlot heaviest =
                 Collections.max(sent.entrySet(), Map.Entry.comparingByValue()).getKey();
         forget(heaviest);
         return Optional.of(heaviest);
     }
 
-    synchronized void forget(Admission connection) {
+    synchronized void forget(ConnectionSlot connection) {
         Long bytes = sent.remove(connection);
         sentByAll -= bytes == null ? 0 : bytes;
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threading.</b> Thread-safe. Only {@link #computeHandshake} blocks.
  */
-public final class Admission {
+public final class ConnectionSlot {
     /** Enough for a handshake with a certificate chain and a login with a typical token. */
     static final int USUAL_BYTES = 24 << 10;
 
@@ -65,7 +65,7 @@ public final class Admission {
     private final AtomicBoolean isCounted = new AtomicBoolean(true);
     private volatile @Nullable Session session;
 
-    Admission(
+    ConnectionSlot(
             PortGuard guard,
             InetSocketAddress remote,
             long number,
@@ -89,7 +89,7 @@ public final class Admission {
     }
 
     /** Whether the connection is open and has not logged in. */
-    public boolean isStranger() {
+    public boolean isUnauthenticated() {
         return stage().compareTo(Stage.LOGGED_IN) < 0;
     }
 
@@ -100,15 +100,15 @@ public final class Admission {
      *     must then drop the bytes
      */
     public boolean received(long count) {
-        if (isStranger() && count > 0) {
+        if (isUnauthenticated() && count > 0) {
             advanceTo(Stage.TALKING);
             long total = bytes.addAndGet(count);
             if (total > PortLimits.BYTES_BEFORE_LOGIN) {
-                expel("it sent more than " + PortLimits.BYTES_BEFORE_LOGIN + " bytes before authenticating");
+                evict("it sent more than " + PortLimits.BYTES_BEFORE_LOGIN + " bytes before authenticating");
             } else if (total > USUAL_BYTES) {
                 guard.countExcessBytes(this, Math.min(count, total - USUAL_BYTES));
             }
-        } else if (count > 0 && isWithoutRights()) {
+        } else if (count > 0 && hasNoPermissions()) {
             guard.receivedWithoutRights(this, count);
         }
         return stage() != Stage.CLOSED;
@@ -152,7 +152,7 @@ public final class Admission {
     }
 
     private void queue(Runnable task, int maxTasks) {
-        Runnable overloaded = () -> expel("too many pending handshakes");
+        Runnable overloaded = () -> evict("too many pending handshakes");
         try {
             guard.limits().handshakes().execute(nextSource(maxTasks), () -> runIfOpen(task), overloaded);
         } catch (RejectedExecutionException _) {
@@ -184,7 +184,7 @@ public final class Admission {
     private List<?> nextSource(int maxTasks) {
         int tasks = handshakeTasks.incrementAndGet();
         if (tasks > maxTasks) {
-            expel("its TLS handshake took more than " + maxTasks + " steps");
+            evict("its TLS handshake took more than " + maxTasks + " steps");
         }
         return List.of(tasks == 1, guard.limits().name(), network);
     }
@@ -213,13 +213,13 @@ public final class Admission {
     }
 
     /** Whether the connection's user has no permissions at all under the current ACLs. False before authentication. */
-    public boolean isWithoutRights() {
+    public boolean hasNoPermissions() {
         Session known = session;
         return known != null && !guard.hasAnyRight(known);
     }
 
     /**
-     * Rate-limits a request from a user {@linkplain #isWithoutRights with no permissions}. Across all connections to this port, such a user
+     * Rate-limits a request from a user {@linkplain #hasNoPermissions with no permissions}. Across all connections to this port, such a user
      * gets 100 small requests and 1 MB of large requests per second.
      *
      * @param bytes the size of the request
@@ -240,7 +240,7 @@ public final class Admission {
     }
 
     /** Closes the connection and logs the reason, with rate limiting. Does nothing if it is already closed. */
-    public void expel(String why) {
+    public void evict(String why) {
         guard.expel(this, why);
     }
 
@@ -263,7 +263,7 @@ public final class Admission {
 
     void advanceTo(Stage next) {
         Stage before = Objects.requireNonNull(stage.getAndUpdate(now -> now.compareTo(next) < 0 ? next : now));
-        if (before.compareTo(next) < 0 && isStranger()) {
+        if (before.compareTo(next) < 0 && isUnauthenticated()) {
             guard.advanced(this);
         }
     }
