@@ -1,6 +1,6 @@
 package io.gokafka.client;
 
-import io.gokafka.api.request.RedriveProgress;
+import io.gokafka.common.topic.RedriveProgress;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * response. Requires write permission on the topic. Fails with {@code INVALID_REQUEST} for a topic without {@code schedule.target}, and
  * otherwise like {@link Produce}.
  *
- * @param partition the key's partition according to {@link io.gokafka.common.topic.Murmur2}
+ * @param partition the key's partition according to Kafka's default partitioner
  * @param key not copied
  */
 public record CancelSchedule(String topic, int partition, byte[] key) implements Request<CancelSchedule.Result> {

@@ -1,6 +1,5 @@
 package io.gokafka.common.storage;
 
-import io.gokafka.api.record.BatchStream;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;

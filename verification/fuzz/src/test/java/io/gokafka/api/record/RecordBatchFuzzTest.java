@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.common.storage.BatchStream;
 import io.gokafka.fuzz.Bytes;
 import io.gokafka.fuzz.Fuzz;
 import io.gokafka.fuzz.Repairs;

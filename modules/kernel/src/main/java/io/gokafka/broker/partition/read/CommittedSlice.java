@@ -1,10 +1,10 @@
 package io.gokafka.broker.partition.read;
 
-import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.storage.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

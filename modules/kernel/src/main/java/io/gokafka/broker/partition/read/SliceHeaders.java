@@ -1,10 +1,10 @@
 package io.gokafka.broker.partition.read;
 
-import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.common.storage.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.partition.state;
 
-import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.storage.BatchHeader;
 import java.util.Iterator;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package io.gokafka.broker.partition.state;
 
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
-import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedTransaction;
@@ -15,6 +14,7 @@ import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.partition.replica.UnsavedEntries;
 import io.gokafka.broker.partition.state.SnapshotSaver.Image;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.storage.BatchHeader;
 import io.gokafka.common.storage.EntryRun;
 import io.gokafka.common.storage.EntryVerifier;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.partition.state;
 
-import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.compaction.AbortedTransactions;
+import io.gokafka.common.storage.BatchHeader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.record.BatchStream;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageContext;
+import io.gokafka.common.storage.BatchStream;
 import io.gokafka.common.storage.EntryVerifier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,9 @@
-package io.gokafka.api.record;
+package io.gokafka.common.storage;
 
+import io.gokafka.api.record.BatchLayout;
+import io.gokafka.api.record.Hole;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.zip.CRC32C;

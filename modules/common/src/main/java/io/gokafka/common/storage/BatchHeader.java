@@ -1,5 +1,8 @@
-package io.gokafka.api.record;
+package io.gokafka.common.storage;
 
+import io.gokafka.api.record.BatchLayout;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**

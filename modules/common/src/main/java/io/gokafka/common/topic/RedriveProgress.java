@@ -1,7 +1,10 @@
-package io.gokafka.api.request;
+package io.gokafka.common.topic;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
