@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.TopicPartition;
 import java.util.Optional;
 
 /**
@@ -41,6 +42,27 @@ public record QueueFigures(
         long expired,
         boolean orderedByKey,
         Optional<KeyWaits> keyWaits) {
+
+    /** The figures of a partition about which nothing is known. */
+    public static QueueFigures unknown(String group, TopicPartition partition) {
+        return new QueueFigures(
+                group,
+                partition.topic(),
+                partition.partition(),
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                -1,
+                false,
+                Optional.empty());
+    }
 
     /** The number of offsets awaiting delivery, or -1. */
     public long waiting() {

@@ -117,26 +117,7 @@ final class ShareOffsets {
                         .isPresent())
                 .toList();
         Map<TopicPartition, QueueFigures> stats = new TreeMap<>();
-        named.orElse(Set.of())
-                .forEach(each -> stats.put(
-                        each,
-                        new QueueFigures(
-                                group,
-                                each.topic(),
-                                each.partition(),
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                -1,
-                                false,
-                                Optional.empty())));
+        named.orElse(Set.of()).forEach(each -> stats.put(each, QueueFigures.unknown(group, each)));
         meter.stats(wanted).forEach(each -> stats.put(new TopicPartition(each.topic(), each.partition()), each));
         return new DescribeShareOffsets.Result(List.copyOf(stats.values()), Map.of());
     }

@@ -111,16 +111,17 @@ final class Uploads {
     private PinLogs.Noted untiered(PinLogs.Noted log) {
         long lost = fromDisk.getOrDefault(keyOf(log), -1L);
         long tieredEnd = lost >= log.localStart() ? Math.min(lost, log.tieredEnd()) : log.tieredEnd();
+        long start = Math.max(log.start(), tieredEnd);
         return new PinLogs.Noted(
                 log.topicId(),
                 log.partition(),
-                Math.max(log.start(), tieredEnd),
+                start,
                 log.end(),
                 log.tombstonesBelow(),
                 log.bytes(),
                 log.continues(),
                 0,
-                Math.max(Math.max(log.start(), tieredEnd), 0));
+                start);
     }
 
     private void listTiered(LogLeaders leaders, BrokerId broker, PinLogs.Noted log) throws InterruptedException {
