@@ -35,7 +35,6 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protoc>${protobuf.version}</protoc>
-          <outputDirectory>${project.build.directory}/generated-sources/grpc</outputDirectory>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>

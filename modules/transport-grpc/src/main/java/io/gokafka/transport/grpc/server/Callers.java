@@ -19,7 +19,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class Callers implements ServerInterceptor {
     private static final Context.Key<RequestContext> CALLER =
             Context.keyWithDefault("gokafka-caller", RequestContext.LOCAL);
-
-    private static final Context.Key<String> USER_AGENT = Context.keyWithDefault("gokafka-user-agent", "");
-    private static final Metadata.Key<String> USER_AGENT_HEADER =
-            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Security security;
 
@@ -41,11 +36,6 @@ final class Callers implements ServerInterceptor {
     /** The caller of the current call. */
     static RequestContext current() {
         return CALLER.get();
-    }
-
-    /** The current caller's gRPC user agent. */
-    static String userAgent() {
-        return USER_AGENT.get();
     }
 
     @Override
@@ -72,14 +62,7 @@ final class Callers implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         CurrentCall.get().begin(call, slot);
-        Context context = ResponsePace.in(
-                Context.current()
-                        .withValues(
-                                CALLER,
-                                caller,
-                                USER_AGENT,
-                                Objects.requireNonNullElse(headers.get(USER_AGENT_HEADER), "")),
-                call.getAttributes());
+        Context context = ResponsePace.in(Context.current().withValue(CALLER, caller), call.getAttributes());
         ServerCall.Listener<Q> listener =
                 CurrentCall.get().releasingAtEnd(Contexts.interceptCall(context, call, headers, next));
         return withoutRights.isPresent() ? new UnprivilegedCalls<>(listener, withoutRights.get()) : listener;
