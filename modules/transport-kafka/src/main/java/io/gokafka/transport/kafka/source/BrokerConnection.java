@@ -71,12 +71,13 @@ final class BrokerConnection implements AutoCloseable {
         if (!serves(ReadRequest.FEATURES)) {
             return;
         }
-        var level = features().supportedFeatures().find(Feature.LEVEL);
-        if (level != null && level.maxVersion() < OLDEST_GOKAFKA_LEVEL) {
+        // This version of ApiVersions omits supported features that start at 0, as the level does in those releases.
+        var level = features().finalizedFeatures().find(Feature.LEVEL);
+        if (level != null && level.maxVersionLevel() < OLDEST_GOKAFKA_LEVEL) {
             throw new SourceException.Refused(
                     SourceException.Reason.UNSUPPORTED,
                     "source broker " + address + " runs a gokafka release that is too old for a link (feature level "
-                            + level.maxVersion() + ", but at least " + OLDEST_GOKAFKA_LEVEL
+                            + level.maxVersionLevel() + ", but at least " + OLDEST_GOKAFKA_LEVEL
                             + " is required): upgrade the source cluster");
         }
     }
