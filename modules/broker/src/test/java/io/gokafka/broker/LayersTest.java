@@ -48,9 +48,6 @@ final class LayersTest {
     /** Starts the kernel. It uses no layer above {@code extension}, and only {@link Broker} and {@code plugin} use it. */
     private static final String LIFECYCLE = "lifecycle";
 
-    /** These uses close cycles through released packages, whose classes cannot move. Add no use here. */
-    private static final Set<String> RELEASED_CYCLES = Set.of();
-
     private static final Pattern COMMENT_OR_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");
     private static final Pattern USE = Pattern.compile("\\b(io\\.gokafka(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
@@ -102,8 +99,7 @@ final class LayersTest {
     void packagesFormNoCycle() {
         Map<String, Map<String, String>> uses = new TreeMap<>();
         for (Source source : SOURCES) {
-            source.uses().stream()
-                    .filter(used -> !RELEASED_CYCLES.contains(source.inPackage() + " uses " + used))
+            source.uses()
                     .forEach(used -> uses.computeIfAbsent(source.inPackage(), _ -> new TreeMap<>())
                             .putIfAbsent(used, source.file()));
         }
@@ -208,7 +204,7 @@ final class LayersTest {
                         .toList());
     }
 
-    /** The released keys in {@code TopicKeys} name two internal topics in their descriptions for users. */
+    /** The keys in {@code TopicKeys} name two internal topics in their descriptions for users. */
     @Test
     void onlyFeaturesNameTheirInternalTopics() {
         assertEquals(
