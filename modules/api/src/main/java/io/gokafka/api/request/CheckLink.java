@@ -44,7 +44,7 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
             List<String> unchecked)
             implements Response {
 
-        /** Without queues and schemas. */
+        /** A result without queues and schemas. */
         public Result(
                 String sourceClusterId,
                 List<Topic> topics,

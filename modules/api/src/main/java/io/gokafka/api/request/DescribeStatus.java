@@ -62,7 +62,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
                     .max();
         }
 
-        /** A status that says nothing of queues. */
+        /** A status without queues. */
         public Result(
                 String clusterId,
                 List<Broker> brokers,
@@ -75,7 +75,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             this(clusterId, brokers, counts, rates, moves, attention, balance, links, List.of(), Optional.empty());
         }
 
-        /** A status that says nothing of balance. */
+        /** A status with only the brokers, partitions and groups, and none of the features' reports. */
         public Result(
                 String clusterId,
                 List<Broker> brokers,

@@ -35,7 +35,7 @@ public record GroupHeartbeat(
     /** The epoch with which a static member leaves temporarily. Its partitions are not reassigned unless its session times out. */
     public static final int LEAVE_TEMPORARILY = -2;
 
-    /** A member without extras. */
+    /** A heartbeat without the optional member details. */
     public GroupHeartbeat(
             String group,
             String memberId,

@@ -62,7 +62,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
             failuresById = Copies.of(failuresById);
         }
 
-        /** An answer to a question that has no IDs. */
+        /** The response to a request that names no topic IDs. */
         public Result(
                 String clusterId,
                 List<BrokerInfo> brokers,

@@ -25,7 +25,7 @@ public record ShareState(
         long dead,
         long dropped,
         long expired) {
-    /** Without dropped or expired records. */
+    /** A state without dropped or expired records. */
     public ShareState(Key key, long epoch, long term, long endOffset, List<Range> ranges, long retried, long dead) {
         this(key, epoch, term, endOffset, ranges, retried, dead, 0, 0);
     }

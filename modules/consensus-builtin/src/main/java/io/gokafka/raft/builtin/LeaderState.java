@@ -74,8 +74,7 @@ final class LeaderState {
         return logState.commit() >= termStart;
     }
 
-    @Nullable
-    Progress progressOf(BrokerId replica) {
+    @Nullable Progress progressOf(BrokerId replica) {
         return others.get(replica);
     }
 

@@ -207,8 +207,7 @@ final class Progress implements SpareFollowers.Follower {
     }
 
     /** The copy that feeds the replica at a limited rate; null when the replica has caught up, or has no limit. */
-    @Nullable
-    ThrottledCopy throttledCopy() {
+    @Nullable ThrottledCopy throttledCopy() {
         return copy;
     }
 

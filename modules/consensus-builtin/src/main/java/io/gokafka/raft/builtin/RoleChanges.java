@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets the parts of a replica read and change the replica's role. Confined to the group's thread. */
 interface RoleChanges {
     /** The leader's state; null when this replica does not lead. */
-    @Nullable
-    LeaderState leading();
+    @Nullable LeaderState leading();
 
     default boolean leads() {
         return leading() != null;

@@ -140,7 +140,7 @@ public final class Recovery {
             lostBrokers(now).write(directory);
             broker.store(
                     recoveredIdentity()); // before the logs, so that a half-recovered directory cannot join the old
-                                          // cluster
+            // cluster
         }
         try (Storage storage = opening.get()) {
             new RecoveredLogs(storage, config, plan, broker.id(), now).change(here);

@@ -63,8 +63,7 @@ public final class MetadataBarrier {
         final Set<UUID> topics = new HashSet<>();
         boolean isDone;
 
-        @Nullable
-        RequestException failure;
+        @Nullable RequestException failure;
     }
 
     private final ClusterDirectory directory;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Decides the time from one round of questions. Pure. Each clock is given as an offset: its time of day minus this broker's steady clock, in
+ * Decides the time from one round of polling. Pure. Each clock is given as an offset: its time of day minus this broker's steady clock, in
  * milliseconds.
  *
  * @param own the clock of this broker's machine
@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
  * @param hasWaited whether this broker has waited long enough for the silent members
  */
 public record ClockComparison(long own, List<Long> others, List<Long> confirmed, int silent, boolean hasWaited) {
-    /** Clocks that differ by no more milliseconds agree. */
+    /** The largest difference at which two clocks agree, in milliseconds. */
     static final long TOLERANCE = 5000;
 
     TimeEstimate decide(TimeEstimate before) {
@@ -29,8 +29,8 @@ public record ClockComparison(long own, List<Long> others, List<Long> confirmed,
         if (clocks.length < majority) {
             return kept(before, Long.MIN_VALUE, Long.MAX_VALUE).orElseGet(() -> ofMinority(before, clocks));
         }
-        // A majority has reached the first time, and a majority has not passed the second. Of three answers, both are
-        // the median.
+        // A majority has reached the first time, and a majority has not passed the second. With three responses, both
+        // are the median.
         long earliest = clocks[clocks.length - majority];
         long latest = clocks[majority - 1];
         if (latest - earliest <= TOLERANCE) {
@@ -59,7 +59,7 @@ public record ClockComparison(long own, List<Long> others, List<Long> confirmed,
         return (1 + others.size() + silent) / 2 + 1;
     }
 
-    /** Without a majority that agrees, the last confirmed time goes on by the steady clock. So the clock that has jumped loses a tie. */
+    /** Without an agreeing majority, the last confirmed time advances with the steady clock, so a clock that has jumped loses a tie. */
     private Optional<TimeEstimate> kept(TimeEstimate before, long from, long to) {
         List<Long> times = new ArrayList<>(confirmed.stream().sorted().toList());
         if (before.basis() == Basis.CONFIRMED) {

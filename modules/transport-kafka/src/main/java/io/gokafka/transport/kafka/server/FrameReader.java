@@ -63,8 +63,7 @@ final class FrameReader {
      *
      * @throws BadRequestException if the request is not acceptable
      */
-    @Nullable
-    Frame next() throws IOException, InterruptedException {
+    @Nullable Frame next() throws IOException, InterruptedException {
         return awaitNext() ? next(shared) : null;
     }
 
@@ -98,8 +97,7 @@ final class FrameReader {
     }
 
     /** Like {@link #next()}, but takes memory from the given budget. Call after {@link #awaitNext}. */
-    @Nullable
-    Frame next(RequestMemory budget) throws IOException, InterruptedException {
+    @Nullable Frame next(RequestMemory budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
@@ -110,8 +108,7 @@ final class FrameReader {
     }
 
     /** Like {@link #next}, but for an unauthenticated client. Takes no memory from the shared budget. */
-    @Nullable
-    Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
         if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
             refuseLargeLogin();
         }
@@ -135,8 +132,7 @@ final class FrameReader {
     }
 
     /** The next authentication message, without its size prefix; null at the end of the stream. */
-    @Nullable
-    ByteBuffer nextSmall() throws IOException {
+    @Nullable ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }

@@ -25,14 +25,12 @@ enum RecordPart {
         return word;
     }
 
-    @Nullable
-    ByteBuffer of(RawRecord record) {
+    @Nullable ByteBuffer of(RawRecord record) {
         return this == KEY ? record.key() : record.value();
     }
 
     /** The header that names this part's schema. */
-    @Nullable
-    ByteBuffer headerOf(RawRecord record) {
+    @Nullable ByteBuffer headerOf(RawRecord record) {
         return record.lastHeader(header);
     }
 

@@ -38,8 +38,7 @@ final class Holdings {
      * The partition to shift between two brokers: the one with the least extra work, then the lowest cost. Null if none can shift. The
      * search starts with the most recent arrivals, because shifting them is no extra work.
      */
-    @Nullable
-    Draft choose(int from, int to, Predicate<Draft> isWanted, ToLongFunction<Draft> cost) {
+    @Nullable Draft choose(int from, int to, Predicate<Draft> isWanted, ToLongFunction<Draft> cost) {
         Draft best = null;
         int minWork = Integer.MAX_VALUE;
         long lowestCost = Long.MAX_VALUE;

@@ -104,8 +104,7 @@ final class FetchedRecords implements AutoCloseable {
     }
 
     /** Null after the last record. */
-    @Nullable
-    Record next() {
+    @Nullable Record next() {
         while (true) {
             while (records.hasNext()) {
                 RawRecord raw = records.next();

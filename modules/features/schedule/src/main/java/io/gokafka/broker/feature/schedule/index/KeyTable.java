@@ -14,8 +14,7 @@ final class KeyTable {
         return size;
     }
 
-    @Nullable
-    PendingRecord get(KeyDigest key) {
+    @Nullable PendingRecord get(KeyDigest key) {
         PendingRecord found = buckets[bucketOf(key.low())];
         while (found != null && (found.keyHigh != key.high() || found.keyLow != key.low())) {
             found = found.next;

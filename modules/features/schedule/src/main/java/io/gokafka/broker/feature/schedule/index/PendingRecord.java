@@ -22,8 +22,7 @@ public final class PendingRecord {
     private final int bytes;
 
     /** The next record in the same bucket of the table. */
-    @Nullable
-    PendingRecord next;
+    @Nullable PendingRecord next;
 
     /** The record's index in its queue. */
     int position;

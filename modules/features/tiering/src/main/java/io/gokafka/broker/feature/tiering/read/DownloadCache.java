@@ -74,11 +74,9 @@ final class DownloadCache {
         final Set<Runnable> wakes = new LinkedHashSet<>();
         State state = State.WAITING;
 
-        @Nullable
-        Object value;
+        @Nullable Object value;
         /** Kept during the next download, so that every reader learns the reason. */
-        @Nullable
-        RequestException failure;
+        @Nullable RequestException failure;
 
         long endedAt;
         long askedAt;
