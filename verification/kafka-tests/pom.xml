@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-api</artifactId>
+      <artifactId>gokafka-common</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Storage;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -67,7 +69,14 @@ public class ProducePath extends Measured {
         HostPort address = TestCluster.freeAddress();
         consensus = new JGroupsRaftProvider()
                 .start(new ConsensusContext(
-                        "micro", SELF, address, Map.of(SELF, address), Durability.OS, Settings.defaults()));
+                        "micro",
+                        SELF,
+                        address,
+                        Map.of(SELF, address),
+                        Durability.OS,
+                        Settings.defaults(),
+                        Security.OFF,
+                        Optional.empty()));
         storage =
                 Stored.provider("file").open(new StorageContext(folder.path(), Settings.defaults(), Clock.systemUTC()));
         PartitionServices services =

@@ -9,6 +9,7 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.security.Security;
 import io.gokafka.consensus.jgroups.JGroupsRaftProvider;
 import io.gokafka.microbenchmarks.Stored;
 import io.gokafka.tck.consensus.Await;
@@ -16,6 +17,7 @@ import io.gokafka.tck.consensus.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Brokers of one process that are connected over the loopback interface, with one group; each on the threads that it has. */
@@ -59,10 +61,11 @@ final class Cluster implements AutoCloseable {
     }
 
     private static Node start(BrokerId id, HostPort address, Map<BrokerId, HostPort> all, List<BrokerId> voters) {
-        Consensus consensus =
-                new JGroupsRaftProvider().start(new ConsensusContext("micro", id, address, all, Durability.OS, STEADY));
+        Consensus consensus = new JGroupsRaftProvider()
+                .start(new ConsensusContext(
+                        "micro", id, address, all, Durability.OS, STEADY, Security.OFF, Optional.empty()));
         Stored stored = Stored.inMemory("file", SEGMENT);
-        GroupSpec spec = new GroupSpec(new LogId("group"), voters);
+        GroupSpec spec = new GroupSpec(new LogId("group"), voters, () -> true, () -> 0, true);
         return new Node(consensus, stored, consensus.open(spec, stored.store(), new Member.Deaf()));
     }
 

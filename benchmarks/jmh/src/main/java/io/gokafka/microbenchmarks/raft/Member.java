@@ -33,7 +33,7 @@ record Member(BrokerId id, Stored stored, RaftReplica replica) implements AutoCl
         stored.store().votes().store(new Vote(1, Optional.of(voters.getFirst())));
         ReplicaOptions env = new ReplicaOptions(
                 id,
-                new GroupSpec(GROUP, voters),
+                new GroupSpec(GROUP, voters, () -> true, () -> 0, true),
                 stored.store(),
                 new Deaf(),
                 Durability.OS,
