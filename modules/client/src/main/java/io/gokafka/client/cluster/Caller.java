@@ -198,7 +198,7 @@ public final class Caller {
             case Destination.ChosenBroker() ->
                 throw new IllegalArgumentException(
                         "each broker handles " + request.getClass().getSimpleName()
-                                + " separately: use broker, everyBroker or whoeverAnswers");
+                                + " separately: use broker, askAllBrokers or askLiveBrokers");
         };
     }
 
