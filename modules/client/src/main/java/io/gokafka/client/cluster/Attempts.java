@@ -4,13 +4,18 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the attempts of one operation, decides whether to retry, and remembers enough to explain a final failure. */
 final class Attempts {
     /** Brokers learn of a new topic at different times. A topic that is still unknown after this long does not exist. */
     private static final long UNKNOWN_TOPIC_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int MAX_REASONS = 3;
 
     private final String what;
     private final Deadline deadline;
@@ -20,7 +25,9 @@ final class Attempts {
     private int failures;
     private boolean uncertain;
     private long unknownTopicSince;
-    private String previousFailure = "";
+
+    /** The latest failure at each broker, except for timeouts, which explain nothing. */
+    private final Map<String, String> reasons = new TreeMap<>();
 
     Attempts(String what, Deadline deadline, Backoff backoff, Caller.TimeoutFactory timeouts) {
         this.what = what;
@@ -54,7 +61,9 @@ final class Attempts {
         if (deadline.passed()) {
             throw timeout(where, failure);
         }
-        previousFailure = failure.code() + ": " + failure.getMessage();
+        if (failure.code() != ErrorCode.TIMEOUT) {
+            reasons.put(String.valueOf(where), describe(failure));
+        }
     }
 
     /**
@@ -84,14 +93,24 @@ final class Attempts {
                 what + " timed out after " + spent.toMillis() + " ms and " + failures
                         + (failures == 1 ? " attempt; " : " attempts; ")
                         + (where == null ? "no broker was available" : "the last attempt went to " + where)
-                        + ": " + last.code() + ": " + last.getMessage() + before(last),
+                        + ": " + describe(last) + before(last),
                 last);
     }
 
-    /** The last attempt gets only the remaining time. If that cut it short, the attempt before it has the real reason for the failure. */
+    /** The last attempt may have been cut short or gone to a broker that is down, in which case an earlier one has the real reason. */
     private String before(RequestException last) {
-        return last.code() == ErrorCode.TIMEOUT && !previousFailure.isEmpty()
-                ? "; previous error: " + previousFailure
-                : "";
+        if (last.code() != ErrorCode.TIMEOUT && last.code() != ErrorCode.UNAVAILABLE) {
+            return "";
+        }
+        return reasons.values().stream()
+                .filter(reason -> !reason.equals(describe(last)))
+                .distinct()
+                .limit(MAX_REASONS)
+                .map(reason -> "; previous error: " + reason)
+                .collect(Collectors.joining());
+    }
+
+    private static String describe(RequestException failure) {
+        return failure.code() + ": " + failure.getMessage();
     }
 }
