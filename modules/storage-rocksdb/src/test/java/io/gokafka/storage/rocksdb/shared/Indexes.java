@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Set;
 
 /** Operations on an index directory. */
 final class Indexes {
@@ -19,12 +20,14 @@ final class Indexes {
         }
     }
 
-    /** Copies a storage as a kill would leave it. A concurrent RocksDB compaction may leave the copied index corrupt. */
+    /** Copies a storage as a kill would leave it. */
     static void copyStorage(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : Disk.list(from)) {
             Path copy = to.resolve(file.getFileName().toString());
-            if (Files.isDirectory(file)) {
+            if (file.endsWith("index") && Files.isDirectory(file)) {
+                copyAtOneInstant(file, copy);
+            } else if (Files.isDirectory(file)) {
                 copyStorage(file, copy);
             } else {
                 try {
@@ -36,5 +39,17 @@ final class Indexes {
                 }
             }
         }
+    }
+
+    /** RocksDB replaces tables in the background. A copy that overlaps this has a manifest without its tables, which no crash leaves. */
+    private static void copyAtOneInstant(Path index, Path copy) throws IOException {
+        Set<Path> before;
+        do {
+            before = Set.copyOf(Disk.list(index));
+            for (Path stale : Disk.list(Files.createDirectories(copy))) {
+                Files.delete(stale);
+            }
+            copyStorage(index, copy);
+        } while (!before.equals(Set.copyOf(Disk.list(index))));
     }
 }
