@@ -4,10 +4,13 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ElectLeader;
+import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.InternalCall;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListReassignments;
@@ -149,15 +152,21 @@ public final class LevelGate implements AutoCloseable {
         }
     }
 
-    /** The requests that list, join, remove and raise. A removal is stuck until the lost broker's partitions are recovered or deleted. */
+    /**
+     * The requests that list, join, remove and raise. A removal is stuck until the lost broker's partitions are recovered or their topics
+     * deleted, and the operator must be able to save the rest of such a topic first.
+     */
     private boolean isForUpgrade(Request<?> request) {
         return switch (request) {
             case DescribeBroker _, JoinCluster _, ListReassignments _, RaiseFeatureLevel _, RemoveBroker _ -> true;
             case Metadata metadata -> !metadata.create() || metadata.topics().isEmpty();
-            case ListOffsets offsets -> offsets.topic().equals(LogId.CLUSTER.value());
+            case ListOffsets offsets -> offsets.topic().equals(LogId.CLUSTER.value()) || blocksRemoval(offsets.topic());
             case RecoverPartition _ -> true;
             case ElectLeader election -> election.unclean();
-            case DeleteTopic deletion -> hasOnlyReplicaOnDownBroker(deletion.name());
+            case DeleteTopic deletion -> blocksRemoval(deletion.name());
+            case DescribeConfig(DescribeConfig.Resource.Topic(String topic)) -> blocksRemoval(topic);
+            case EndOfTerm end -> blocksRemoval(end.topic());
+            case Fetch fetch -> fetch.partitions().stream().allMatch(partition -> blocksRemoval(partition.topic()));
             default -> false;
         };
     }
@@ -171,7 +180,8 @@ public final class LevelGate implements AutoCloseable {
         };
     }
 
-    private boolean hasOnlyReplicaOnDownBroker(String topic) {
+    /** Whether a partition of this topic has its only replica on a broker that is down. */
+    private boolean blocksRemoval(String topic) {
         return kernel.metadata().image().topic(topic).stream()
                 .flatMap(found -> found.replicas().stream())
                 .anyMatch(replicas ->

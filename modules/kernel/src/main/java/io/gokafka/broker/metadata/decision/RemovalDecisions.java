@@ -62,7 +62,11 @@ public final class RemovalDecisions {
                     ErrorCode.INVALID_REQUEST,
                     "broker '" + leaving + "' has the only copy of partition " + topic.name() + "-" + partition
                             + (reachable.contains(leaving) ? " and no other broker can host it" : " and is down")
-                            + "; nothing was changed");
+                            + "; nothing was changed"
+                            + (reachable.contains(leaving)
+                                    ? ""
+                                    : ". If its disk is lost, save the topic's other partitions with 'gokafka consume "
+                                            + topic.name() + " --partition N --output json', then delete the topic"));
         }
         Placement now = topic.placements().get(partition);
         // List the departing broker in `from` until the group no longer needs it. Cancelling the reassignment does not
