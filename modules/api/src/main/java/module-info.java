@@ -6,7 +6,7 @@
  * <ul>
  *   <li>{@code storage}: logs, votes and snapshots on disk, with helpers for implementers in {@code storage.support};
  *   <li>{@code consensus}: groups of replicas that agree on one log;
- *   <li>{@code transport}: both ends of a network protocol;
+ *   <li>{@code transport}: both ends of a network protocol, with the broker's logins, permissions and quotas in {@code access};
  *   <li>{@code source}: the clusters that links copy from;
  *   <li>{@code objects}: object stores for backups and tiered storage;
  *   <li>{@code schema}: schema formats.
@@ -28,6 +28,7 @@ module io.gokafka.api {
     requires static transitive org.jspecify;
 
     exports io.gokafka.api;
+    exports io.gokafka.api.access;
     exports io.gokafka.api.config;
     exports io.gokafka.api.consensus;
     exports io.gokafka.api.objects;

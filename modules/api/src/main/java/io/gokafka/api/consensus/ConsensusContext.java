@@ -2,8 +2,8 @@ package io.gokafka.api.consensus;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

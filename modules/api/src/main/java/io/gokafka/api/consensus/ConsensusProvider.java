@@ -1,8 +1,8 @@
 package io.gokafka.api.consensus;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigKey;
-import io.gokafka.api.security.Security;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,9 +1,6 @@
 package io.gokafka.api.security;
 
-import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.RequestException;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Selects ACLs. An empty component matches anything, and any other must equal that component of the {@link Acl}.
@@ -50,27 +47,6 @@ public record AclFilter(
                 Optional.of(acl.type()),
                 Optional.of(acl.name()),
                 acl.prefixed() ? Patterns.PREFIXED : Patterns.LITERAL);
-    }
-
-    /**
-     * The single rule that this filter selects.
-     *
-     * @throws RequestException {@code INVALID_REQUEST} if a component is unspecified
-     */
-    public Acl toAcl() {
-        Supplier<RequestException> open = () -> new RequestException(
-                ErrorCode.INVALID_REQUEST, "an ACL must specify every field; only a filter can leave some unset");
-        if (patterns != Patterns.LITERAL && patterns != Patterns.PREFIXED) {
-            throw open.get();
-        }
-        return new Acl(
-                principal.orElseThrow(open),
-                host.orElseThrow(open),
-                allows.orElseThrow(open),
-                operation.orElseThrow(open),
-                type.orElseThrow(open),
-                name.orElseThrow(open),
-                patterns == Patterns.PREFIXED);
     }
 
     /** Whether a rule is selected. */

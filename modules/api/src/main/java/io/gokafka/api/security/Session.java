@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A client's authenticated identity. Sessions come from {@link Logins}, and a transport puts one in each request's context.
+ * A client's authenticated identity. Sessions come from {@code Logins}, and a transport puts one in each request's context.
  *
  * <p><b>Threading.</b> Thread-safe, and never blocks.
  */

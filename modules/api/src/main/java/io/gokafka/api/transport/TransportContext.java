@@ -1,8 +1,8 @@
 package io.gokafka.api.transport;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Security;
 import java.time.InstantSource;
 
 /**

@@ -4,6 +4,7 @@ import static io.gokafka.broker.plugin.PluginContext.withContextLoader;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
@@ -12,7 +13,6 @@ import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.objects.ObjectStore;
 import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.source.SourceSettings;

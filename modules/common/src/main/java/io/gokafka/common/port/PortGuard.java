@@ -1,10 +1,10 @@
 package io.gokafka.common.port;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import java.net.InetSocketAddress;
 import java.time.Duration;

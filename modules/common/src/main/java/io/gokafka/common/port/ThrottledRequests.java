@@ -1,5 +1,6 @@
 package io.gokafka.common.port;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
@@ -13,7 +14,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

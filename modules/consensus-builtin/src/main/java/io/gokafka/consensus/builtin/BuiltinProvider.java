@@ -1,11 +1,11 @@
 package io.gokafka.consensus.builtin;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
-import io.gokafka.api.security.Security;
 import io.gokafka.consensus.stack.JGroupsSettings;
 import io.gokafka.consensus.stack.MainChannel;
 import io.gokafka.consensus.stack.PeerCalls;

@@ -1,7 +1,7 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Security;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
 import java.io.IOException;

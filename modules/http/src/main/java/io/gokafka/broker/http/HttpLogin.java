@@ -1,12 +1,12 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import java.util.Optional;
 

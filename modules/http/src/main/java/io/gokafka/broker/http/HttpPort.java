@@ -1,8 +1,8 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Security;
 import java.util.function.BiFunction;
 
 /**

@@ -1,8 +1,8 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.security.Security;
 
 /**
  * The server on {@code http-addr} or on a feature's own port. It speaks HTTP/1.1 with keep-alive and chunked bodies, and serves plaintext

@@ -1,8 +1,8 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.security.Security;
 import io.gokafka.common.file.FileErrors;
 import io.gokafka.common.log.QuietLogs;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.http;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Security;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.security.Tls;
 import java.io.IOException;
 import java.nio.ByteBuffer;

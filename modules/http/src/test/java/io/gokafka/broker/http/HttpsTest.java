@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.Quotas;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.SaslExchange;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.SaslExchange;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.port.PortLimits;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

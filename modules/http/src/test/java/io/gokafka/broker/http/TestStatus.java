@@ -3,7 +3,7 @@ package io.gokafka.broker.http;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.gokafka.consensus.stack;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gokafka.consensus.stack;
 
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.security.Tls;
 import io.gokafka.common.thread.CryptoThreads;
 import io.gokafka.common.tls.TlsSocket;

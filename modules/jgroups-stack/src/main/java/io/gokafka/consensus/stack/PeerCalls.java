@@ -1,7 +1,7 @@
 package io.gokafka.consensus.stack;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

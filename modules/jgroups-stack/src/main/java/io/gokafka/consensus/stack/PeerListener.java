@@ -1,8 +1,8 @@
 package io.gokafka.consensus.stack;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;

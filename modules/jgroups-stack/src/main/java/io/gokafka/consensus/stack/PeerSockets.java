@@ -1,6 +1,6 @@
 package io.gokafka.consensus.stack;
 
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;

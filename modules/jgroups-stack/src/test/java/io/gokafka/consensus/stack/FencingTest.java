@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
-import io.gokafka.api.security.Security;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
 import java.io.IOException;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Quotas;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
 import io.gokafka.common.tls.GuardedTls;

@@ -1,11 +1,11 @@
 package io.gokafka.broker.extension;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.stability.Unstable;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.http.HttpPort;

@@ -2,10 +2,10 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.storage.StorageUse;

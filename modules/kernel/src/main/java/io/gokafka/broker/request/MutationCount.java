@@ -1,5 +1,6 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
@@ -9,7 +10,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.metadata.ClusterImage;
 import java.util.function.Supplier;

@@ -1,16 +1,16 @@
 package io.gokafka.broker.security;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.TopicDirectory;

@@ -1,6 +1,7 @@
 package io.gokafka.launcher.embedded;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
@@ -10,7 +11,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.broker.config.PluginKeys;

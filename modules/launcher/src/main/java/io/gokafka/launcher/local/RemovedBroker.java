@@ -1,7 +1,7 @@
 package io.gokafka.launcher.local;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpHandler;
 import io.gokafka.broker.http.HttpRequest;

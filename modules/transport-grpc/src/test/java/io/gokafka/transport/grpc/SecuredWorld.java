@@ -2,19 +2,19 @@ package io.gokafka.transport.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.SaslExchange;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.SaslExchange;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.ClientTransport;

@@ -3,10 +3,10 @@ package io.gokafka.transport.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;

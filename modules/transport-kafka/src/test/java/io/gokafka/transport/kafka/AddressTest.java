@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;

@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
@@ -13,7 +14,6 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SyncGroup;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.consensus.Await;

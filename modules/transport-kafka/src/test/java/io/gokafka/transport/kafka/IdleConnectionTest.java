@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.transport.ScriptedBroker;

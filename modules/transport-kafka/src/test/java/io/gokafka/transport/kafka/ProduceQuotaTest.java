@@ -2,12 +2,12 @@ package io.gokafka.transport.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.tck.transport.ScriptedBroker;

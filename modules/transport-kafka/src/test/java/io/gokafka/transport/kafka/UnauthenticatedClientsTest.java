@@ -3,8 +3,8 @@ package io.gokafka.transport.kafka;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;

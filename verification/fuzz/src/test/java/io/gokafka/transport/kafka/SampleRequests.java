@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.fuzz.SampleBatches;

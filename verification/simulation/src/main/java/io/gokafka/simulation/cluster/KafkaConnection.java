@@ -1,7 +1,7 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.runtime.EventLoop;

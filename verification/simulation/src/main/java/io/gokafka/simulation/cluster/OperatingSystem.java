@@ -1,7 +1,7 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.security.Tls;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.http.HttpHandler;

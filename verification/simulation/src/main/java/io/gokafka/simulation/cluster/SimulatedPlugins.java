@@ -1,6 +1,7 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
@@ -8,7 +9,6 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.objects.ObjectStore;
 import io.gokafka.api.objects.ObjectStoreProvider;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;

@@ -1,7 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.security.Quotas;
-import io.gokafka.api.security.Rights;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.microbenchmarks.Measured;
 import io.gokafka.transport.kafka.api.Endpoint;

@@ -1,5 +1,6 @@
 package io.gokafka.broker.security.access;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -9,7 +10,6 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.security.audit.Audit;

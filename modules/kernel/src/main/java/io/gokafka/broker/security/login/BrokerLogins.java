@@ -2,12 +2,12 @@ package io.gokafka.broker.security.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.SaslExchange;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.config.SecurityKeys;

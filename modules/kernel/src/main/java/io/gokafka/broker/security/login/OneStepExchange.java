@@ -2,7 +2,7 @@ package io.gokafka.broker.security.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gokafka.api.security.SaslExchange;
+import io.gokafka.api.access.SaslExchange;
 import io.gokafka.api.security.Session;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.security.quota;
 
-import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.access.AddressLimit;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditEvent;
 import java.net.InetAddress;

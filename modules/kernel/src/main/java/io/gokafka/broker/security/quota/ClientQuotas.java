@@ -1,11 +1,11 @@
 package io.gokafka.broker.security.quota;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.text.Hosts;
 import java.time.Duration;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.gokafka.api.access.SaslExchange;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.SaslExchange;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.tls.OpenSsl;

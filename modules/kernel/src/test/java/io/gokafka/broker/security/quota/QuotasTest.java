@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.AddressLimit;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
@@ -11,7 +12,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
-import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.storage.LogSlice;

@@ -2,14 +2,14 @@ package io.gokafka.broker.security.quota;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.DescribeUserUsage.User;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;

@@ -2,6 +2,7 @@ package io.gokafka.tck.consensus;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
@@ -13,7 +14,6 @@ import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.ReplicaStore;
 import java.util.Collection;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gokafka.tck.consensus;
 
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Quotas;
-import io.gokafka.api.security.Rights;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Quotas;
+import io.gokafka.api.access.Rights;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.common.tls.GuardedTls;
 import io.gokafka.common.tls.TlsContexts;

@@ -1,6 +1,7 @@
 package io.gokafka.tck.transport;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Request;
@@ -8,7 +9,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CheckAccess;
@@ -171,7 +172,7 @@ final class MappingRules {
     }
 
     private static void security(Rules rules) {
-        rules.send(Acl.class, AclFilter.class, AclFilter::of, AclFilter::toAcl);
+        rules.send(Acl.class, AclFilter.class, AclFilter::of, AlterAcls::aclOf);
         rules.rename(AclFilter.class, "type", "resource_type").rename(AclFilter.class, "patterns", "pattern_type");
         rules.whenAbsent(AclFilter.Patterns.class, () -> AclFilter.Patterns.ANY);
         rules.inline(CheckAccess.class, "right").rename(Right.class, "type", "resource_type");

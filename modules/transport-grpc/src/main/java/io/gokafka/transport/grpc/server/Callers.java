@@ -1,11 +1,11 @@
 package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.transport.grpc.codec.Failures;

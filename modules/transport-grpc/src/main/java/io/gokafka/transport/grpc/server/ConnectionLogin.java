@@ -2,9 +2,9 @@ package io.gokafka.transport.grpc.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.access.Logins;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.port.ConnectionSlot;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.port.ConnectionSlot;
 import io.grpc.Attributes;

@@ -1,8 +1,8 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.HeapScale;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.common.file.FileDescriptors;
 import io.gokafka.common.net.Localhost;

@@ -1,10 +1,10 @@
 package io.gokafka.transport.kafka.api;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.TopicDirectory;
 import java.util.Optional;

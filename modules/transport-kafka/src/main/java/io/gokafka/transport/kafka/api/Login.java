@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka.api;
 
+import io.gokafka.api.access.Logins;
+import io.gokafka.api.access.SaslExchange;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Logins;
-import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.Session;
 import java.util.List;
 import java.util.Objects;

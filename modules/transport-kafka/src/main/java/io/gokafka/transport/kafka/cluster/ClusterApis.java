@@ -1,7 +1,7 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;

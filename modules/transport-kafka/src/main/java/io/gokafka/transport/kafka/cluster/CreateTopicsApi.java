@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeNewTopicConfig;
@@ -7,7 +8,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;

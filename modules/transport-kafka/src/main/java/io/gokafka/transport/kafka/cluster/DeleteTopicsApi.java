@@ -1,11 +1,11 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;

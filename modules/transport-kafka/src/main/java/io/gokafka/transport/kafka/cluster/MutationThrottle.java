@@ -1,8 +1,8 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.Call;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -104,7 +104,7 @@ record AclApis(Requests requests) {
     }
 
     private static Acl acl(AclCreation rule) {
-        return new AclCodes(
+        return AlterAcls.aclOf(new AclCodes(
                         rule.resourceType(),
                         rule.resourceName(),
                         rule.resourcePatternType(),
@@ -112,8 +112,7 @@ record AclApis(Requests requests) {
                         rule.host(),
                         rule.operation(),
                         rule.permissionType())
-                .toFilter()
-                .toAcl();
+                .toFilter());
     }
 
     DeleteAclsResponseData delete(DeleteAclsRequestData request, Call call) throws InterruptedException {

@@ -1,7 +1,7 @@
 package io.gokafka.transport.kafka.server;
 
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Security;
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Security;
 import io.gokafka.common.file.FileDescriptors;
 import io.gokafka.common.port.ConnectionSlot;
 import io.gokafka.common.port.PortGuard;

@@ -1,8 +1,8 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.common.thread.CpuThreads;
 import io.gokafka.transport.kafka.api.Api;

@@ -1,11 +1,11 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.AcceptedConnection;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.common.file.FileDescriptors;

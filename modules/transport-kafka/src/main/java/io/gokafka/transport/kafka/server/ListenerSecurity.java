@@ -1,9 +1,9 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.security.Security;
 import io.gokafka.transport.kafka.api.Endpoint;
 import java.util.HashMap;
 import java.util.List;

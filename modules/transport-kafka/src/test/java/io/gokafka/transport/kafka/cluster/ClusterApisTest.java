@@ -1,6 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
-import io.gokafka.api.security.Quotas;
+import io.gokafka.api.access.Quotas;
 import io.gokafka.transport.kafka.api.VersionCheck;
 import io.gokafka.transport.kafka.api.World;
 import java.util.stream.Stream;

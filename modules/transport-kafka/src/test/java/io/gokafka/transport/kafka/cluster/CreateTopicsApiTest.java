@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;
 import io.gokafka.transport.kafka.api.Wire;

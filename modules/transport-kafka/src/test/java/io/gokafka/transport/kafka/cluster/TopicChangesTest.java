@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteTopic;
@@ -10,7 +11,6 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;

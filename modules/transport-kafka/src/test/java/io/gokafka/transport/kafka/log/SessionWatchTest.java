@@ -3,12 +3,12 @@ package io.gokafka.transport.kafka.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.transport.FetchWatch;

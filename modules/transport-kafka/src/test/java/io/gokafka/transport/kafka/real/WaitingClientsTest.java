@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.real;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
@@ -18,7 +19,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.transport.kafka.KafkaTransportProvider;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Session;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.transport.TopicDirectory;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.access.Quotas;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Session;
 import java.nio.ByteBuffer;
 import java.time.Duration;

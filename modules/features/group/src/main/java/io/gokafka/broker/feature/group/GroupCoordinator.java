@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.ClassicHeartbeat;
@@ -18,7 +19,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
-import io.gokafka.api.security.Rights;
 import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;

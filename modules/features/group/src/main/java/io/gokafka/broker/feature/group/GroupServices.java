@@ -1,7 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicNames;
-import io.gokafka.api.security.Rights;
+import io.gokafka.api.access.Rights;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.feature.group;
 
-import io.gokafka.api.security.Rights;
+import io.gokafka.api.access.Rights;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management;
 
+import io.gokafka.api.access.Security;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.AlterLogLevels;
@@ -12,7 +13,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.MonitoringKeys;

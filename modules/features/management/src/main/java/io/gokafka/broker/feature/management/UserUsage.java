@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.management;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.DescribeUserUsage.User;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.management.metrics.UserMetrics;
 import io.gokafka.broker.feature.management.stats.UserStatsCollector;

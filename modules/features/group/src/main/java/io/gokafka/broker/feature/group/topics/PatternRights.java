@@ -1,10 +1,10 @@
 package io.gokafka.broker.feature.group.topics;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.group.topics;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Rights;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.group.state.Group;

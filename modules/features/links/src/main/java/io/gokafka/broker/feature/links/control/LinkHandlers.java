@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DescribeLinks;
@@ -17,7 +18,6 @@ import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;

@@ -1,6 +1,6 @@
 package io.gokafka.broker.feature.management.metrics;
 
-import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.access.AddressLimit;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,5 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
 
+import io.gokafka.api.access.AddressLimit;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
@@ -11,8 +13,6 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
-import io.gokafka.api.security.AddressLimit;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.http.Exposition;
 import io.gokafka.common.request.RequestTypes;

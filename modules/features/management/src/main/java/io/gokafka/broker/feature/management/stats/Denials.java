@@ -1,12 +1,12 @@
 package io.gokafka.broker.feature.management.stats;
 
+import io.gokafka.api.access.Rights;
 import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
-import io.gokafka.api.security.Rights;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

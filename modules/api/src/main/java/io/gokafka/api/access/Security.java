@@ -1,5 +1,7 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.security.Tls;
 import java.util.Optional;
 
 /**

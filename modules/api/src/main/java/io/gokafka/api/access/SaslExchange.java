@@ -1,5 +1,6 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
+import io.gokafka.api.security.Session;
 import java.util.Optional;
 
 /** The server side of one SASL login. Not thread-safe. */

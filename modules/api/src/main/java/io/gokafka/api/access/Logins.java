@@ -1,6 +1,7 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;

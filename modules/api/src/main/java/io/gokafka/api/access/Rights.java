@@ -1,7 +1,9 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.Right;
+import io.gokafka.api.security.Session;
 import java.util.Optional;
 
 /**

@@ -1,4 +1,4 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
 import java.net.InetAddress;
 import java.util.Optional;

@@ -1,6 +1,8 @@
-package io.gokafka.api.security;
+package io.gokafka.api.access;
 
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.api.security.Session;
 import java.util.OptionalDouble;
 
 /**
