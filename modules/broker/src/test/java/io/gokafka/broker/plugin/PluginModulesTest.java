@@ -7,12 +7,15 @@ import com.google.gson.Gson;
 import com.google.re2j.Pattern;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.http.HttpAnswer;
+import io.gokafka.broker.registry.ReferenceOrder;
+import io.gokafka.common.time.Deadline;
 import io.gokafka.console.ConsoleFile;
 import java.io.File;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.input.BOMInputStream;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Server;
@@ -141,6 +145,10 @@ class PluginModulesTest {
                         BuiltInFeatures.all().stream().map(Object::getClass),
                         Stream.<Class<?>>of(
                                 BrokerConfig.class,
+                                Deadline.class,
+                                BOMInputStream.class,
+                                ClusterAccess.class,
+                                ReferenceOrder.class,
                                 BrokerFeature.class,
                                 HttpAnswer.class,
                                 CoordinatorClock.class,

@@ -76,6 +76,8 @@ final class BrokersOnlyTest {
                 .filter(kind -> !clients.contains("import " + kind.getName() + ";"))
                 .map(Class::getSimpleName)
                 .filter(name -> !BETWEEN_BROKERS.contains(name))
+                // Only brokers send it, but the gRPC API offers it to anyone who may describe the cluster.
+                .filter(name -> !name.equals("DescribeReplicas"))
                 .toList();
 
         assertEquals(List.of(), unsent, "add a method to the Java client, or " + ADVICE);
