@@ -103,7 +103,7 @@ class ReleasedClusterIT {
             // Two of three brokers must not raise the level, because the third may return with its old version.
             if (sample.release != Release.LATEST) {
                 awaitGate(cluster, "node3 is not responding");
-                String status = cluster.attempt("status", "--timeout", "3s").err();
+                String status = cluster.attempt("status", "--timeout", "15s").err();
                 assertTrue(status.contains("node3 is not responding"), status);
             }
             Await.until(

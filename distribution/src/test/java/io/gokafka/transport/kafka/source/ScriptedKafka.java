@@ -61,7 +61,7 @@ public final class ScriptedKafka implements AutoCloseable {
 
     volatile boolean refusesQuorum;
 
-    /** The newest gokafka feature level that the brokers support, or 0 for Kafka. */
+    /** The gokafka feature level that the cluster uses, or 0 for Kafka. */
     volatile short gokafkaLevel;
 
     private final boolean hasKraft;
@@ -171,10 +171,10 @@ public final class ScriptedKafka implements AutoCloseable {
                     .add(new ApiVersionsResponseData.FinalizedFeatureKey().setName("metadata.version"));
         }
         if (gokafkaLevel > 0) {
-            answer.supportedFeatures()
-                    .add(new ApiVersionsResponseData.SupportedFeatureKey()
+            answer.finalizedFeatures()
+                    .add(new ApiVersionsResponseData.FinalizedFeatureKey()
                             .setName("gokafka.level")
-                            .setMaxVersion(gokafkaLevel));
+                            .setMaxVersionLevel(gokafkaLevel));
         }
         served.forEach(key -> answer.apiKeys()
                 .add(new ApiVersionsResponseData.ApiVersion().setApiKey(key.id).setMaxVersion(key.latestVersion())));

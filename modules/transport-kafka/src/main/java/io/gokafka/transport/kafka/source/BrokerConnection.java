@@ -76,7 +76,8 @@ final class BrokerConnection implements AutoCloseable {
         if (level != null && level.maxVersionLevel() < OLDEST_GOKAFKA_LEVEL) {
             throw new SourceException.Refused(
                     SourceException.Reason.UNSUPPORTED,
-                    "source broker " + address + " runs a gokafka release that is too old for a link (feature level "
+                    "source broker " + address
+                            + " belongs to a gokafka cluster that is too old for a link (feature level "
                             + level.maxVersionLevel() + ", but at least " + OLDEST_GOKAFKA_LEVEL
                             + " is required): upgrade the source cluster");
         }
