@@ -62,12 +62,17 @@ public record ShareFetch(
         return new Destination.ChosenBroker();
     }
 
-    /** How {@code maxRecords} is interpreted. The ordinals match Kafka's codes. */
+    /** How {@code maxRecords} is interpreted. */
     public enum AcquireMode {
-        /** The last batch is acquired in full, so the limit may be exceeded. */
+        /** Like {@link #PACED_LIMIT}, but the last batch is acquired in full if the pace allows, so the limit may be exceeded. */
         BATCH_OPTIMIZED,
-        /** The limit is never exceeded. */
-        RECORD_LIMIT
+        /** The limit is never exceeded. For a member that asks only for what it can finish or renew within the lock duration. */
+        RECORD_LIMIT,
+        /**
+         * For a member that asks all brokers at once and then works through their records, as Kafka's clients do. It gets only what it can
+         * finish soon, and while it is alive its locks allow one lock duration for each record that it holds.
+         */
+        PACED_LIMIT
     }
 
     /**

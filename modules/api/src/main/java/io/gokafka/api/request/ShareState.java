@@ -14,6 +14,8 @@ import java.util.UUID;
  * @param dead see {@link QueueFigures#dead}
  * @param dropped see {@link QueueFigures#dropped}
  * @param expired see {@link QueueFigures#expired}
+ * @param ended the last few finished ranges with a {@linkplain Range#generation generation} above 1, in ascending order. They tell a
+ *     receipt that finished its job from an earlier one
  */
 public record ShareState(
         Key key,
@@ -24,14 +26,16 @@ public record ShareState(
         long retried,
         long dead,
         long dropped,
-        long expired) {
+        long expired,
+        List<Range> ended) {
     /** A state without dropped or expired records. */
     public ShareState(Key key, long epoch, long term, long endOffset, List<Range> ranges, long retried, long dead) {
-        this(key, epoch, term, endOffset, ranges, retried, dead, 0, 0);
+        this(key, epoch, term, endOffset, ranges, retried, dead, 0, 0, List.of());
     }
 
     public ShareState {
         ranges = List.copyOf(ranges);
+        ended = List.copyOf(ended);
     }
 
     /** All offsets before this one are finished. */
@@ -59,6 +63,27 @@ public record ShareState(
      *
      * @param lastOffset inclusive
      * @param dueTime when available records may be delivered again, in milliseconds since the epoch; 0 for immediately
+     * @param generation the only {@linkplain Job#receipt receipt} that is valid for these records; 0 if they never had one
+     * @param isLocked whether that receipt holds the records until {@code dueTime}
+     * @param reason the worker's explanation for dead records; may be empty
      */
-    public record Range(long firstOffset, long lastOffset, Stage stage, int deliveryCount, long dueTime) {}
+    public record Range(
+            long firstOffset,
+            long lastOffset,
+            Stage stage,
+            int deliveryCount,
+            long dueTime,
+            int generation,
+            boolean isLocked,
+            String reason) {
+        /** Records that never had a receipt. */
+        public Range(long firstOffset, long lastOffset, Stage stage, int deliveryCount, long dueTime) {
+            this(firstOffset, lastOffset, stage, deliveryCount, dueTime, 0, false, "");
+        }
+
+        /** The same state for other offsets. */
+        public Range between(long first, long last) {
+            return new Range(first, last, stage, deliveryCount, dueTime, generation, isLocked, reason);
+        }
+    }
 }

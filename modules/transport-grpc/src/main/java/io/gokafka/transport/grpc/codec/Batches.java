@@ -110,6 +110,15 @@ public final class Batches {
         return message.build();
     }
 
+    static Record readRecord(io.gokafka.transport.grpc.proto.Record record) {
+        return new Record(
+                record.getOffset(),
+                record.getTimestampMs(),
+                record.hasKey() ? record.getKey().toByteArray() : null,
+                record.hasValue() ? record.getValue().toByteArray() : null,
+                record.getHeadersList().stream().map(Batches::read).toList());
+    }
+
     private static Header read(io.gokafka.transport.grpc.proto.Header header) {
         return new Header(header.getKey(), header.hasValue() ? header.getValue().toByteArray() : null);
     }

@@ -30,6 +30,7 @@ import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.ExtendJobs;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.InitProducer;
@@ -42,6 +43,7 @@ import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.PinPartitions;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RemoveBroker;
@@ -51,6 +53,7 @@ import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ResumeRetention;
 import io.gokafka.api.request.ResumeTierDeletion;
+import io.gokafka.api.request.SettleJobs;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.VerifyBackup;
@@ -97,6 +100,8 @@ final class CallRules {
             AlterThrottle.class,
             CheckShareGroup.class,
             CloseShareSession.class,
+            ExtendJobs.class,
+            SettleJobs.class,
             MeasureQueues.class,
             OpenShareState.class,
             ReportStalledPartitions.class,
@@ -156,6 +161,9 @@ final class CallRules {
         }
         if (request instanceof ShareFetch fetch) {
             return usual.plus(fetch.maxWait());
+        }
+        if (request instanceof ReceiveJobs receive) {
+            return usual.plus(receive.maxWait());
         }
         if (request instanceof DescribeReplicas describe) {
             return usual.plus(describe.maxWait());

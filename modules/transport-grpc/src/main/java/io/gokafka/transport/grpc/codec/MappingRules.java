@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.record.Record;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -33,6 +34,7 @@ import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.TransactionRef;
@@ -139,6 +141,11 @@ final class MappingRules {
 
     private static void queues(Rules rules) {
         rules.send(LogSlice.class, ByteString.class, Batches::write, Batches::readSlice);
+        rules.send(Record.class, io.gokafka.transport.grpc.proto.Record.class, Batches::write, Batches::readRecord);
+        rules.send(
+                ReceiveJobs.class,
+                "maxJobs",
+                Substitute.of(Integer.class, Integer.class, jobs -> jobs, jobs -> jobs == 0 ? 1 : jobs));
         rules.whenUnknown(ShareFetch.AcquireMode.class, _ -> ShareFetch.AcquireMode.RECORD_LIMIT);
     }
 

@@ -29,7 +29,8 @@ import org.apache.kafka.common.protocol.Errors;
  * member's records immediately.
  */
 final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
-    private static final List<ShareFetch.AcquireMode> MODES = List.of(ShareFetch.AcquireMode.values());
+    private static final List<ShareFetch.AcquireMode> MODES =
+            List.of(ShareFetch.AcquireMode.BATCH_OPTIMIZED, ShareFetch.AcquireMode.PACED_LIMIT);
 
     /** The Kafka client retries a rejected fetch without backing off, so a rejection that would recur is delayed by up to this long. */
     private static final int REFUSAL_DELAY_MILLIS = 500;

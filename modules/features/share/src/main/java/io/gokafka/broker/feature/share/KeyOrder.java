@@ -78,7 +78,8 @@ final class KeyOrder {
                         state.retried(),
                         state.dead(),
                         state.dropped(),
-                        state.expired()),
+                        state.expired(),
+                        state.ended()),
                 gaps,
                 now);
     }

@@ -133,7 +133,8 @@ final class ShareCodec {
                         in.number(),
                         in.number(),
                         withLosses ? in.number() : 0,
-                        withLosses ? in.number() : 0),
+                        withLosses ? in.number() : 0,
+                        List.of()),
                 origin(in));
     }
 

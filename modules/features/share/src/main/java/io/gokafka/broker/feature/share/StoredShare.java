@@ -138,6 +138,6 @@ final class StoredShare {
     /** An immutable copy. */
     ShareState toState() {
         List<Range> ranges = unfinished.all().stream().map(StoredShare::rangeOf).toList();
-        return new ShareState(key, epoch, term, end, ranges, retried, dead, dropped, expired);
+        return new ShareState(key, epoch, term, end, ranges, retried, dead, dropped, expired, List.of());
     }
 }

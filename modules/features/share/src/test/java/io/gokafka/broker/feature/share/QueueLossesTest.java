@@ -98,7 +98,7 @@ final class QueueLossesTest extends QueueFixture {
         states.apply(new ShareRecord.Written(new WriteShareStates.Write(key, 1, 1, List.of(), 1, 2, 3, 4)));
         states.restore(states.image());
         assertEquals(
-                new ShareState(key, 1, 1, 0, List.of(), 1, 2, 3, 4),
+                new ShareState(key, 1, 1, 0, List.of(), 1, 2, 3, 4, List.of()),
                 states.find(key).orElseThrow().toState());
     }
 
