@@ -34,7 +34,7 @@ public interface BrokerClock extends InstantSource {
         return millis();
     }
 
-    /** Like {@link #reachedMillis}, minus the few seconds by which this machine's clock may be ahead and still count as correct. */
+    /** Like {@link #reachedMillis}, minus the fraction of a second by which this machine's clock may be ahead and still count as correct. */
     default long strictlyReachedMillis() {
         return reachedMillis();
     }

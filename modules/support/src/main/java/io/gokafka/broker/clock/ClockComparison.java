@@ -17,8 +17,8 @@ import java.util.stream.LongStream;
  * @param hasWaited whether this broker has waited long enough for the silent members
  */
 public record ClockComparison(long own, List<Long> others, List<Long> confirmed, int silent, boolean hasWaited) {
-    /** The largest difference at which two clocks agree, in milliseconds. */
-    static final long TOLERANCE = 5000;
+    /** The largest difference at which two clocks agree, in milliseconds. {@link ClusterClock#MAX_SKEW} follows from it. */
+    static final long TOLERANCE = 500;
 
     TimeEstimate decide(TimeEstimate before) {
         if (others.isEmpty() && silent == 0) {

@@ -165,6 +165,9 @@ public final class ClockWatch {
 
     private static String describeDuration(Duration span) {
         long seconds = span.toSeconds();
+        if (seconds < 2) {
+            return span.toMillis() + " ms";
+        }
         if (span.toDays() >= 2) {
             return Math.round(seconds / 86_400.0) + " days";
         }

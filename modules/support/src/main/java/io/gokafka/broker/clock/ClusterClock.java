@@ -20,7 +20,18 @@ import java.util.function.LongSupplier;
  */
 public final class ClusterClock implements BrokerClock {
     /** The machine's clock has jumped if it moves by more than this many milliseconds relative to the monotonic clock. */
-    private static final long JUMP_MILLIS = 1000;
+    private static final long JUMP_MILLIS = 250;
+
+    /**
+     * The largest difference between two brokers' clocks once a majority has confirmed them, not counting the round trip of a comparison.
+     * With an even number of clocks, the middle two may be one tolerance apart. Each broker may be another tolerance beyond them without
+     * being corrected, and may then move by almost a jump before it compares again.
+     *
+     * <p>There is no bound before a majority confirms the time, or until the next comparison after most clocks have moved. A deadline that
+     * another broker must not see pass early is therefore stored as {@link #millis} plus this, and compared with {@link #reachedMillis},
+     * which stays behind while the time is uncertain and is {@link #UNKNOWN} before the first comparison.
+     */
+    public static final Duration MAX_SKEW = Duration.ofMillis(3 * ClockComparison.TOLERANCE + 2 * JUMP_MILLIS);
 
     private final InstantSource machine;
     private final LongSupplier nanos;

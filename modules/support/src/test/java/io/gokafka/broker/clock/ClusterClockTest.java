@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,8 +60,8 @@ class ClusterClockTest {
     }
 
     @Test
-    void aClockThatIsSecondsAheadReachesNoTimeEarly() {
-        first().ahead = Duration.ofSeconds(3);
+    void aClockThatIsSlightlyAheadReachesNoTimeEarly() {
+        first().ahead = Duration.ofMillis(ClockComparison.TOLERANCE);
         assertEquals(BrokerClock.UNKNOWN, first().clock.strictlyReachedMillis());
         machines.compare();
         assertEquals(machines.now(), first().clock.strictlyReachedMillis());
@@ -67,6 +70,61 @@ class ClusterClockTest {
         machines.compare();
         assertEquals(machines.now(), first().clock.strictlyReachedMillis());
         assertEquals(machines.now(), machines.get(1).clock.strictlyReachedMillis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 5, 6})
+    void confirmedClocksDifferByAtMostTheMaximumSkew(int brokers) {
+        Random random = new Random(brokers);
+        long limit = ClusterClock.MAX_SKEW.toMillis();
+        for (int round = 0; round < 500; round++) {
+            machines = new Machines(brokers);
+            machines.compare();
+            // The clocks drift apart, and then move once more before the next comparison.
+            moveEach(brokers, () -> random.nextLong(-limit, limit));
+            machines.compare();
+            moveEach(brokers, () -> random.nextLong(-limit, limit) / (random.nextBoolean() ? 1 : 8));
+
+            assertTrue(spread(brokers) <= limit, "round " + round + ": " + spread(brokers) + " ms");
+        }
+    }
+
+    @Test
+    void theMaximumSkewIsReachedByFourClocksThatEachAgreeWithTheNext() {
+        machines = new Machines(4);
+        for (int i = 0; i < 4; i++) {
+            machines.get(i).ahead = Duration.ofMillis(i * ClockComparison.TOLERANCE);
+        }
+        machines.compare();
+        long largest = 0;
+        for (int step = 0; step < ClusterClock.MAX_SKEW.toMillis(); step++) {
+            largest = Math.max(largest, spread(4));
+            first().ahead = first().ahead.minusMillis(1);
+            machines.get(3).ahead = machines.get(3).ahead.plusMillis(1);
+        }
+        assertEquals(ClusterClock.MAX_SKEW.toMillis(), largest);
+    }
+
+    @Test
+    void aClockJustBeyondTheToleranceIsCorrectedAndReported() {
+        first().ahead = Duration.ofMillis(ClockComparison.TOLERANCE + 1);
+        machines.compare();
+        assertRight(first());
+        assertTrue(first().watch.warning().orElseThrow().contains("501 ms ahead of"));
+    }
+
+    private void moveEach(int brokers, LongSupplier millis) {
+        for (int i = 0; i < brokers; i++) {
+            machines.get(i).ahead = machines.get(i).ahead.plusMillis(millis.getAsLong());
+        }
+    }
+
+    /** How long before a deadline, as one broker stored it, another may think that it has passed. */
+    private long spread(int brokers) {
+        List<ClusterClock> clocks =
+                IntStream.range(0, brokers).mapToObj(i -> machines.get(i).clock).toList();
+        return clocks.stream().mapToLong(ClusterClock::reachedMillis).max().orElseThrow()
+                - clocks.stream().mapToLong(ClusterClock::millis).min().orElseThrow();
     }
 
     @Test
@@ -110,7 +168,7 @@ class ClusterClockTest {
     @Test
     void aClockThatCreepsAwayIsLeftBehind() {
         for (int i = 0; i < 20; i++) {
-            first().ahead = Duration.ofMillis(500L * i);
+            first().ahead = Duration.ofMillis(100L * i);
             machines.compare();
         }
         assertRight(first());
