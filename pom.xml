@@ -453,6 +453,11 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-rest</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-feature-balance</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -32,6 +32,7 @@
     <module>backups</module>
     <module>tiering</module>
     <module>management</module>
+    <module>rest</module>
   </modules>
 
   <dependencies>

@@ -13,6 +13,7 @@ module io.gokafka.broker {
     requires io.gokafka.feature.links;
     requires io.gokafka.feature.management;
     requires io.gokafka.feature.prefix;
+    requires io.gokafka.feature.rest;
     requires io.gokafka.feature.schedule;
     requires io.gokafka.feature.schema;
     requires io.gokafka.feature.share;

@@ -29,6 +29,9 @@ public record BrokerInfo(
     /** Endpoint name of the health and status listener. */
     public static final String HTTP = "http";
 
+    /** Endpoint name of the REST API for records and jobs. Only a broker with {@code rest-addr} has this endpoint. */
+    public static final String REST = "rest";
+
     /** Endpoint name of the schema registry's REST API. Only a broker with {@code registry-addr} has this endpoint. */
     public static final String REGISTRY = "registry";
 

@@ -12,6 +12,7 @@ import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
+import io.gokafka.broker.feature.rest.RestKeys;
 import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import io.gokafka.broker.feature.schema.SchemaKeys;
 import io.gokafka.broker.feature.share.ShareFeature;
@@ -61,7 +62,7 @@ class ConfigReferenceTest {
         Most clusters need only these:
 
         - **Broker:** `id`, `data-dir`, `join-addr` and `broker-rack`. See [Run a cluster](../operations/cluster.md).
-        - **Ports:** `grpc-addr`, `kafka-addr`, `raft-addr`, `http-addr` and `registry-addr`. See [Ports, listeners and advertised addresses](../operations/networking.md).
+        - **Ports:** `grpc-addr`, `kafka-addr`, `raft-addr`, `http-addr`, `rest-addr` and `registry-addr`. See [Ports, listeners and advertised addresses](../operations/networking.md).
         - **New topics:** `auto-create-topics`, `default-partitions` and `retention-time`.
         - **Backups:** `object-store` and `backup-interval`. See [Backups](../operations/backups.md).
         - **Security:** `security`, and the others that [`gokafka secure init`](../operations/security.md) writes.
@@ -186,6 +187,7 @@ class ConfigReferenceTest {
         sections.add(new Section("Scheduled records", new ScheduleFeature().settings()));
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Schema registry", SchemaKeys.ALL));
+        sections.add(new Section("REST API", RestKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section("Backups", BackupsFeature.KEYS));
         sections.add(new Section("Tiered storage", TieringFeature.KEYS));
