@@ -92,7 +92,37 @@ public final class Caller {
      * @param ifRepeated corrects the response if an earlier attempt may have taken effect
      */
     public <R extends Response> R askNonIdempotent(Request<R> request, UnaryOperator<R> ifRepeated) {
-        return retry(request, route(request), operation(), requestTimeout, _ -> Optional.empty(), ifRepeated);
+        return retry(
+                () -> request, route(request), operation(), () -> requestTimeout, _ -> Optional.empty(), ifRepeated);
+    }
+
+    /** Sends a request that any broker handles, and fails over to brokers beyond the bootstrap servers too. */
+    public <R extends Response> R askAnyBroker(Request<R> request, Deadline deadline, Duration attempt) {
+        cluster.discoverBrokers();
+        return retry(request, route(request), deadline, attempt, _ -> Optional.empty());
+    }
+
+    /**
+     * Like {@link #askAnyBroker}, for a long poll. Both timeouts are extended by its wait.
+     *
+     * @param request creates each attempt's request from the time that is left to wait
+     */
+    public <R extends Response> R poll(Deadline wait, Function<Duration, Request<R>> request) {
+        cluster.discoverBrokers();
+        Supplier<Duration> left = () -> Duration.ofMillis(Math.ceilDiv(Math.max(0, wait.remainingNanos()), 1_000_000));
+        return retry(
+                () -> request.apply(left.get()),
+                new Route.Any(cluster),
+                Deadline.in(operationTimeout.plus(left.get())),
+                () -> requestTimeout.plus(left.get()),
+                _ -> Optional.empty(),
+                UnaryOperator.identity());
+    }
+
+    /** Pauses after this many failures in a row, and returns whether there is time for another attempt. */
+    public boolean backOff(int failures, Deadline deadline) {
+        Blocking.pause(Math.min(backoff.nanosAfter(failures), deadline.remainingNanos()), "the next attempt");
+        return !deadline.passed();
     }
 
     /** Sends a request to its destination once. */
@@ -224,23 +254,23 @@ public final class Caller {
 
     private <R extends Response> R retry(
             Request<R> request, Route route, Deadline deadline, Duration attempt, Function<Failure, Optional<R>> done) {
-        return retry(request, route, deadline, attempt, done, UnaryOperator.identity());
+        return retry(() -> request, route, deadline, () -> attempt, done, UnaryOperator.identity());
     }
 
     private <R extends Response> R retry(
-            Request<R> request,
+            Supplier<Request<R>> request,
             Route route,
             Deadline deadline,
-            Duration attempt,
+            Supplier<Duration> attempt,
             Function<Failure, Optional<R>> done,
             UnaryOperator<R> ifRepeated) {
-        Attempts attempts = new Attempts(request.getClass().getSimpleName(), deadline, backoff, timeouts);
+        Attempts attempts = new Attempts(request.get().getClass().getSimpleName(), deadline, backoff, timeouts);
         while (true) {
             String where = null;
             try {
                 HostPort address = route.next();
                 where = address.toString();
-                R answer = cluster.connections().call(address, request, attempts.next(attempt));
+                R answer = cluster.connections().call(address, request.get(), attempts.next(attempt.get()));
                 return attempts.uncertain() ? ifRepeated.apply(answer) : answer;
             } catch (RequestException e) {
                 Optional<R> answer = attempts.uncertain() ? done.apply(e.failure()) : Optional.empty();

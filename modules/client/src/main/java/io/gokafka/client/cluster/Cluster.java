@@ -146,6 +146,17 @@ public final class Cluster {
         CompletableFuture<Boolean> _ = startRefresh(); // the next lookup sees the outcome
     }
 
+    /** Keeps the list of brokers current in the background, for a client whose requests never need metadata. */
+    void discoverBrokers() {
+        synchronized (refreshLock) {
+            boolean isCurrent =
+                    refresh != null && refresh.getNow(true) && System.nanoTime() - refreshedAt < MAX_AGE_NANOS;
+            if (!isCurrent) {
+                refreshInBackground();
+            }
+        }
+    }
+
     /** Returns the running or just finished refresh, or starts a new one. It completes with whether a broker responded. */
     private CompletableFuture<Boolean> startRefresh() {
         synchronized (refreshLock) {

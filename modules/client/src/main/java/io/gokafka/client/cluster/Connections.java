@@ -3,15 +3,18 @@ package io.gokafka.client.cluster;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.common.port.UnsentResponses;
 import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -53,16 +56,30 @@ public final class Connections implements AutoCloseable {
     public <R extends Response> CompletableFuture<R> send(HostPort address, Request<R> request, Duration timeout) {
         CompletableFuture<R> result = new CompletableFuture<>();
         CompletableFuture<R> submitted = submit(address, request);
-        var _ = submitted.whenComplete((answer, failure) -> settle(address, result, answer, failure));
-        return result.orTimeout(Deadline.nanosOf(timeout), TimeUnit.NANOSECONDS).exceptionallyCompose(failure -> {
-            submitted.cancel(true); // after a timeout, the transport can stop waiting
-            return CompletableFuture.failedFuture(named(address, timeout, failure));
-        });
+        var _ = submitted.whenComplete((answer, failure) -> settle(address, request, result, answer, failure));
+        CompletableFuture<R> sent = result.orTimeout(Deadline.nanosOf(timeout), TimeUnit.NANOSECONDS)
+                .exceptionallyCompose(failure -> {
+                    submitted.cancel(true); // after a timeout, the transport can stop waiting
+                    return CompletableFuture.failedFuture(named(address, timeout, failure));
+                });
+        if (request instanceof ReceiveJobs) {
+            var _ = sent.whenComplete((_, _) -> result.cancel(true));
+            var _ = result.whenComplete((_, _) -> submitted.cancel(true));
+        }
+        return sent;
     }
 
     /** Submits a request and waits for its response. */
     public <R extends Response> R call(HostPort address, Request<R> request, Duration timeout) {
-        return Blocking.await(send(address, request, timeout), "a response from " + address);
+        CompletableFuture<R> sent = send(address, request, timeout);
+        try {
+            return Blocking.await(sent, "a response from " + address);
+        } catch (CancellationException e) {
+            // An interrupted worker must take no job.
+            sent.cancel(true);
+            var _ = sent.thenAccept(answer -> release(address, request, answer));
+            throw e;
+        }
     }
 
     /** The addresses that have responded to a request. */
@@ -90,7 +107,11 @@ public final class Connections implements AutoCloseable {
     }
 
     private <R extends Response> void settle(
-            HostPort address, CompletableFuture<R> result, @Nullable R answer, @Nullable Throwable failure) {
+            HostPort address,
+            Request<R> request,
+            CompletableFuture<R> result,
+            @Nullable R answer,
+            @Nullable Throwable failure) {
         if (answer == null) {
             Throwable cause = failure == null ? new IllegalStateException("response is null") : failure;
             if (Blocking.asRequestException(cause).code() == ErrorCode.UNAVAILABLE) {
@@ -102,13 +123,15 @@ public final class Connections implements AutoCloseable {
         failedAt.remove(address);
         answered.add(address);
         if (!result.complete(answer)) {
-            release(answer); // it arrived too late, so no one else will close it
+            release(address, request, answer); // it arrived too late, so no one else will close it
         }
     }
 
-    private static void release(Response answer) {
+    private void release(HostPort address, Request<?> request, Response answer) {
         if (answer instanceof Fetch.Result fetched) {
             fetched.close();
+        } else if (answer instanceof ReceiveJobs.Result) {
+            UnsentResponses.discard(transport.broker(address), request, answer, context);
         }
     }
 

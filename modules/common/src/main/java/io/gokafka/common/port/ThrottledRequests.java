@@ -5,13 +5,16 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExtendJobs;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.request.SettleJobs;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.QuotaType;
 import java.time.Duration;
@@ -24,9 +27,14 @@ import java.util.function.Consumer;
  * <p>It blocks for at most two seconds, because the request holds memory in the meantime, and fails with {@code OVERLOADED} if the wait
  * would be longer. A fetch holds no memory, so it waits as long as necessary. It also waits again if the client's other fetches have used
  * up the quota in the meantime, because an empty response would look like the end of the log.
+ *
+ * <p>A worker over its quota gets no new jobs, but can always extend and settle those that it holds.
  */
 public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) implements Requests {
-    private static final int MAX_WAIT_MILLIS = 2000;
+    static final int MAX_WAIT_MILLIS = 2000;
+
+    /** Short enough for a worker to renew even the shortest lock in time. */
+    private static final int MAX_SETTLEMENT_DELAY_MILLIS = (int) ReceiveJobs.MIN_LOCK.toMillis() / 4;
 
     /** Fetches that have waited together all get records while the debt is below this, so that none of them starves. */
     private static final int DEBT_AFTER_A_WAIT_MILLIS = 10_000;
@@ -55,6 +63,12 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
             if (request instanceof ShareFetch fetch) {
                 return (CompletableFuture<R>) shareFetch(fetch, client);
             }
+            if (request instanceof ReceiveJobs receive) {
+                return (CompletableFuture<R>) new ThrottledReceive(broker, quotas, receive, client).start();
+            }
+            if (request instanceof SettleJobs || request instanceof ExtendJobs) {
+                return submitThenWait(request, client);
+            }
             int millis = reserve(client, QuotaType.REQUEST_PERCENTAGE, 1);
             if (request instanceof Produce produce) {
                 millis = Math.max(
@@ -72,6 +86,14 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
             return CompletableFuture.failedFuture(e);
         }
         return broker.submit(request, client);
+    }
+
+    /** Delaying the request would let locks expire, so only its response is delayed, and later receives pay the rest of the debt. */
+    private <R extends Response> CompletableFuture<R> submitThenWait(Request<R> request, RequestContext client) {
+        int millis = quotas.reserve(client, QuotaType.REQUEST_PERCENTAGE, 1, Integer.MAX_VALUE);
+        CompletableFuture<R> response = broker.submit(request, client);
+        sleep(Math.min(millis, MAX_SETTLEMENT_DELAY_MILLIS));
+        return response;
     }
 
     private static boolean isMutation(Request<?> request) {

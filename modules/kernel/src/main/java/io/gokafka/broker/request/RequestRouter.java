@@ -11,6 +11,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.peer.PeerRequest;
 import io.gokafka.broker.text.RecoveryAdvice;
+import io.gokafka.common.port.UnsentResponses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,7 +211,7 @@ public final class RequestRouter implements Requests {
         var _ = answer.whenComplete((result, fault) -> {
             if (fault == null) {
                 if (!mapped.complete(result)) {
-                    result.closeSlices();
+                    UnsentResponses.discard(this, request, result, context);
                 }
             } else {
                 mapped.completeExceptionally(mapping.toRequestException(fault));

@@ -58,7 +58,7 @@ class AuditedChangesTest {
     private static final Pattern NO_CHANGE = Pattern.compile(
             "(Describe|List|Fetch|Find|Verify|Export|Measure|Report|Contact|Check(?!Link)).*|Metadata|EndOfTerm|InternalCall"
                     + "|HoldCommits|PinLogs|UploadLog|Produce|InitProducer|ImportState|SyncLinkSchemas|.*SourceSettings|.*Heartbeat"
-                    + "|Share(Fetch|Acknowledge)|.*Share(Session|States?)|(Join|End)Transaction|(Join|Sync)Group");
+                    + "|(Receive|Extend|Settle)Jobs|Share(Fetch|Acknowledge)|.*Share(Session|States?)|(Join|End)Transaction|(Join|Sync)Group");
 
     private final Path file;
     private final Audit audit;

@@ -7,6 +7,7 @@ import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
@@ -161,6 +162,9 @@ public final class RandomRequests {
             case Produce(var topic, var _, var partition, var acks, var batch, var timeout, var transaction) ->
                 new Produce(topic, Optional.empty(), partition, acks, batch, timeout, transaction);
             case ShareFetch fetch -> fetch.withMaxBytes(4096); // a transport may lower a large limit
+            case ReceiveJobs(var queue, var maxJobs, var maxWait, var lock, var settlements)
+            when maxJobs == 0 ->
+                new ReceiveJobs(queue, 1, maxWait, lock, settlements); // a transport may take 0 for the default
             case DescribeQuotas.Result answer -> {
                 var quotas = new HashMap<>(answer.quotas());
                 quotas.values().removeIf(Map::isEmpty);

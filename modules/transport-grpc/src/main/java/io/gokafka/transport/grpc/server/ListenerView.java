@@ -12,6 +12,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.common.port.UnsentResponses;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ record ListenerView(Requests broker, BiFunction<BrokerInfo, RequestContext, Opti
             if (fault != null) {
                 answer.completeExceptionally(translate(fault, context));
             } else if (!answer.complete((R) translate(response, context))) {
-                response.closeSlices();
+                UnsentResponses.discard(broker, request, response, context);
             }
         });
         return answer;

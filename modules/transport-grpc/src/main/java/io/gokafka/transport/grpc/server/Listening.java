@@ -9,6 +9,7 @@ import io.gokafka.common.net.Localhost;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
 import io.grpc.Server;
+import io.grpc.ServerInterceptor;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class Listening {
     private final ServerThreads threads;
     private final ForeignConnections foreign;
     private final PortGuard guard;
-    private final OpenCalls openCalls = new OpenCalls(HeapScale.HEAP.scale(12_000));
+    private final ServerInterceptor openCalls;
 
     Listening(
             ServerSettings settings,
@@ -64,6 +65,7 @@ final class Listening {
         this.limits = limits;
         this.threads = threads;
         this.foreign = foreign;
+        openCalls = OpenCalls.create(HeapScale.HEAP, settings.maxCallsPerConnection());
         int connections = FileDescriptors.connections("grpc-max-connections", settings.maxConnections(), 1);
         guard = new PortGuard(
                 PortLimits.forClients("grpc-addr", connections), security, security.connections(), System::nanoTime);

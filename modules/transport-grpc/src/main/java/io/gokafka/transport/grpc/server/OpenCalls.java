@@ -1,5 +1,6 @@
 package io.gokafka.transport.grpc.server;
 
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.transport.grpc.codec.Failures;
@@ -20,13 +21,36 @@ final class OpenCalls implements ServerInterceptor {
     /** The calls that each connection may have whatever the others hold. */
     static final int GUARANTEED = 4;
 
+    private final String what;
     private final int max;
+    private final int maxPerConnection;
 
     // Guarded by this.
     private final Map<String, Integer> byConnection = new HashMap<>();
     private int total;
 
-    OpenCalls(int max) {
+    /**
+     * Creates the limits of one listener. Receives wait for a long time and come in large numbers, so they are counted separately, and must
+     * leave some of a connection's calls for the settlements and extensions of its other workers.
+     */
+    static ServerInterceptor create(HeapScale heap, int maxCallsPerConnection) {
+        OpenCalls receives = new OpenCalls(
+                "waiting receives", heap.scale(4_000), maxCallsPerConnection - maxCallsPerConnection / 10);
+        OpenCalls others = new OpenCalls("open calls", heap.scale(12_000), Integer.MAX_VALUE);
+        return new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                boolean isReceive =
+                        "ReceiveJobs".equals(call.getMethodDescriptor().getBareMethodName());
+                return (isReceive ? receives : others).interceptCall(call, headers, next);
+            }
+        };
+    }
+
+    OpenCalls(String what, int max, int maxPerConnection) {
+        this.what = what;
+        this.maxPerConnection = maxPerConnection;
         this.max = max;
     }
 
@@ -35,10 +59,7 @@ final class OpenCalls implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String connection = Callers.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         if (!tryOpen(connection)) {
-            Failure failure = Failure.of(
-                    ErrorCode.OVERLOADED,
-                    "the broker has reached its limit of " + max
-                            + " open calls; try again, close unused streams, or give it a larger heap");
+            Failure failure = Failure.of(ErrorCode.OVERLOADED, rejection(connection));
             call.close(Failures.status(failure), Failures.trailers(failure));
             return new ServerCall.Listener<>() {};
         }
@@ -62,8 +83,17 @@ final class OpenCalls implements ServerInterceptor {
         }
     }
 
+    private synchronized String rejection(String connection) {
+        return byConnection.getOrDefault(connection, 0) >= maxPerConnection
+                ? "this connection has reached its limit of " + maxPerConnection + " " + what
+                        + "; use more connections, or raise grpc-max-calls-per-connection"
+                : "the broker has reached its limit of " + max + " " + what
+                        + "; try again, close unused streams, or give it a larger heap";
+    }
+
     synchronized boolean tryOpen(String connection) {
-        if (total >= max && byConnection.getOrDefault(connection, 0) >= GUARANTEED) {
+        int open = byConnection.getOrDefault(connection, 0);
+        if (open >= maxPerConnection || (total >= max && open >= GUARANTEED)) {
             return false;
         }
         total++;

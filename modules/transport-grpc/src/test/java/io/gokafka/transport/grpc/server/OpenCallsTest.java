@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class OpenCallsTest {
-    private final OpenCalls calls = new OpenCalls(100);
+    private final OpenCalls calls = new OpenCalls("open calls", 100, Integer.MAX_VALUE);
 
     private long open(String connection, int count) {
         return IntStream.range(0, count).filter(_ -> calls.tryOpen(connection)).count();

@@ -7,6 +7,7 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
@@ -100,6 +101,8 @@ public final class Meters {
                                     .add(partition.records().size()));
                 }
             }
+        } else if (response instanceof ReceiveJobs.Result received) {
+            received.jobs().forEach(job -> topic(job.topic()).bytesOut().add(job.sizeInBytes()));
         } else if (response != null && request instanceof Produce produce) {
             OfTopic topic = topic(produce.topicId()
                     .flatMap(known::find)
