@@ -14,7 +14,8 @@ public enum Allowance {
     LATE_ACKNOWLEDGEMENTS,
     /**
      * A new leader takes the rest of a backoff or of a lock from a wall clock that jumps: {@link
-     * QueueRule#RETRY_BACKOFF}, {@link QueueRule#KEY_OVERLAP}.
+     * QueueRule#RETRY_BACKOFF}, {@link QueueRule#KEY_OVERLAP}, {@link QueueRule#RECEIPT_LOCK}, {@link
+     * QueueRule#RECEIPT_IS_HONORED}.
      */
     CLOCK_JUMPS,
     /** Each new leader can count a dead job again: {@link QueueRule#COUNTERS_ADD_NOTHING}. */

@@ -5,6 +5,7 @@ import io.gokafka.api.request.AcknowledgeType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** One delivery of a record to a worker of a share group, and what the worker did with the record. For one thread at a time. */
@@ -39,6 +40,7 @@ public final class Delivery {
     private Outcome outcome = Outcome.NO_EFFECT;
     private long acknowledgedAt;
     private long answeredAt;
+    private Optional<Receipt> receipt = Optional.empty();
 
     /** A delivery whose lock may have ended already. {@code count} is the delivery count that the broker has told, and {@code job} is the id in the record. */
     public Delivery(Fetch fetch, long offset, String job, int count) {
@@ -47,6 +49,13 @@ public final class Delivery {
         this.job = job;
         this.count = count;
         heldUntil = fetch.sentAt;
+    }
+
+    /** Makes this a sessionless delivery, whose requests go to the returned receipt. {@code lock} is what the worker asked for. */
+    public Receipt issueReceipt(Duration lock) {
+        lockedUntil(fetch.sentAt + lock.toNanos());
+        receipt = Optional.of(new Receipt(this));
+        return receipt.get();
     }
 
     /** Notes a term that only the final log has shown. */
@@ -97,7 +106,7 @@ public final class Delivery {
         return job;
     }
 
-    /** The acknowledgement; {@code RELEASE} also when the worker has sent none. */
+    /** The acknowledgement; {@code RELEASE} also for a return, or when the worker has sent none. */
     public AcknowledgeType type() {
         return type;
     }
@@ -108,6 +117,15 @@ public final class Delivery {
 
     public int count() {
         return count;
+    }
+
+    Optional<Receipt> receipt() {
+        return receipt;
+    }
+
+    /** Whether the worker may have given the job back without using up a delivery. */
+    boolean mayBeReturned() {
+        return outcome != Outcome.NO_EFFECT && receipt.filter(Receipt::isReturn).isPresent();
     }
 
     long heldUntil() {
@@ -142,11 +160,11 @@ public final class Delivery {
 
     /** Whether the broker has confirmed such an acknowledgement. */
     public boolean isConfirmed(AcknowledgeType as) {
-        return type == as && outcome == Outcome.CONFIRMED;
+        return mayBe(as) && outcome == Outcome.CONFIRMED;
     }
 
     boolean mayBe(AcknowledgeType as) {
-        return type == as && outcome != Outcome.NO_EFFECT;
+        return type == as && outcome != Outcome.NO_EFFECT && !mayBeReturned();
     }
 
     @Override
@@ -161,8 +179,13 @@ public final class Delivery {
                         fetch.term.orElse(-1),
                         fetch.sentAt / 1e9,
                         fetch.answeredAt / 1e9,
-                        acknowledgedAt == 0
-                                ? "not acknowledged"
-                                : "%s at %.4f s: %s".formatted(type, acknowledgedAt / 1e9, outcome));
+                        receipt.map(each -> "held until %.4f s, %s".formatted(heldUntil / 1e9, each))
+                                .orElseGet(this::acknowledgement));
+    }
+
+    private String acknowledgement() {
+        return acknowledgedAt == 0
+                ? "not acknowledged"
+                : "%s at %.4f s: %s".formatted(type, acknowledgedAt / 1e9, outcome);
     }
 }

@@ -78,12 +78,14 @@ record KeyTrace(List<JobTrace> jobs) {
 
     /**
      * Kafka's client does not tell when a lock began, but no lock begins before its job is due. That bound serves only
-     * the first delivery, because a repeated release can end a later lock unseen.
+     * the first delivery, because a repeated release can end a later lock unseen. A receipt has its own lock duration.
      */
     private static Hold hold(Delivery delivery, long dueAt, QueueSettings settings) {
         return new Hold(
                 delivery,
-                delivery.count() == 1 ? delivery.heldUntil(dueAt, settings.lockDuration()) : delivery.heldUntil());
+                delivery.count() == 1 && delivery.receipt().isEmpty()
+                        ? delivery.heldUntil(dueAt, settings.lockDuration())
+                        : delivery.heldUntil());
     }
 
     private static List<Violation> overlaps(List<Hold> holds, QueueHistory history) {

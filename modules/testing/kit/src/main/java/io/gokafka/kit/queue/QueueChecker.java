@@ -80,10 +80,11 @@ public final class QueueChecker {
 
     /** Says how much the rules had to judge. */
     public String summary() {
-        return "%d jobs, %d deliveries (%d in a known term, %d at the limit), %d backoffs, %d confirmed accepts, %d dead letters"
+        return "%d jobs, %d deliveries (%d with a receipt, %d in a known term, %d at the limit), %d backoffs, %d confirmed accepts, %d dead letters"
                         .formatted(
                                 history.jobs().size(),
                                 history.deliveries().size(),
+                                count(each -> each.receipt().isPresent()),
                                 count(each -> each.fetch().term().isPresent()),
                                 count(each -> each.count() == settings.deliveryLimit()),
                                 backoffs,
@@ -140,6 +141,7 @@ public final class QueueChecker {
             require(QueueRule.NO_NEEDLESS_LETTER, settings.hasLetters() && trace.mayBeDead(history), trace);
             require(QueueRule.RIGHT_COPY, hasRightCopy(letter, trace.job()), trace);
         }
+        violations.addAll(ReceiptRules.violations(trace, history));
         for (int i = 0; i < deliveries.size(); i++) {
             for (Delivery other : deliveries.subList(0, i)) {
                 checkLocks(other, deliveries.get(i));
@@ -164,7 +166,10 @@ public final class QueueChecker {
             boolean overlap = one.fetch().answeredAt() < other.heldUntil()
                     && other.fetch().answeredAt() < one.heldUntil();
             require(QueueRule.ONE_HOLDER, !overlap, List.of(one, other));
-            require(QueueRule.DISTINCT_COUNTS, one.count() != other.count(), List.of(one, other));
+            require(
+                    QueueRule.DISTINCT_COUNTS,
+                    one.count() != other.count() || one.mayBeReturned() || other.mayBeReturned(),
+                    List.of(one, other));
         }
     }
 
@@ -175,7 +180,7 @@ public final class QueueChecker {
 
     /** Checks what the acknowledgement of one delivery means for another delivery of the same job. */
     private void checkEffect(Delivery one, Delivery other) {
-        if (!one.isConfirmed()) {
+        if (!one.isConfirmed() || one.mayBeReturned()) {
             return;
         }
         List<Delivery> both = List.of(one, other);

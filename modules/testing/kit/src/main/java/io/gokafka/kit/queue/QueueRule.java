@@ -19,7 +19,7 @@ public enum QueueRule {
     NO_RETURN,
     /** In one leader's term, no two workers hold a job at once. */
     ONE_HOLDER,
-    /** In one leader's term, no delivery count of a job is given twice. */
+    /** In one leader's term, no delivery count of a job is given twice, unless the job was returned. */
     DISTINCT_COUNTS,
     /** No delivery count exceeds the group's limit. */
     DELIVERY_LIMIT,
@@ -43,5 +43,15 @@ public enum QueueRule {
     /** An ordered queue delivers a job only after all earlier jobs of its key in its partition are finished or dead. */
     KEY_ORDER,
     /** In an ordered queue, no two deliveries of one key in one partition are held at once, also across leaders. */
-    KEY_OVERLAP
+    KEY_OVERLAP,
+    /** No job is delivered while a receipt's lock or confirmed extension lasts, even by the next leader. */
+    RECEIPT_LOCK,
+    /** No broker rejects a receipt while its lock lasts. */
+    RECEIPT_IS_HONORED,
+    /** A delivery with a receipt counts, also for the next leader, unless the job is returned. */
+    RECEIPT_IS_COUNTED,
+    /** No request is confirmed for a receipt from before a redelivery, and no extension for a settled one. */
+    STALE_RECEIPT,
+    /** Repeating a receipt's confirmed accept is never rejected. */
+    ACCEPT_IS_REPEATABLE
 }
