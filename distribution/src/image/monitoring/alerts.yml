@@ -292,6 +292,20 @@ groups:
         annotations:
           summary: "Jobs in {{ $labels.topic }} were dropped without a dead letter, or deleted before group {{ $labels.group }} finished them. Run 'gokafka queues describe'."
           runbook_url: docs/incidents/queues.md#alerts-of-queues
+      - alert: GokafkaJobsNearDeletion
+        # A new leader takes up to a minute to measure its partitions.
+        expr: max by (job, topic) (max_over_time(gokafka_queue_retention_used_ratio[3m])) >= 0.5
+        labels: {severity: warning}
+        annotations:
+          summary: "Unfinished jobs in {{ $labels.topic }} are at {{ $value | humanizePercentage }} of the size or age at which they are deleted. Add workers or raise the topic's limit."
+          runbook_url: docs/incidents/queues.md#unfinished-jobs-and-retention
+      - alert: GokafkaQueueHoldsRetention
+        expr: max by (job, topic) (max_over_time(gokafka_queue_retention_held_bytes[3m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.topic }} is growing beyond its retention because a queue has unfinished jobs. Run 'gokafka status' to find the queue."
+          runbook_url: docs/incidents/queues.md#unfinished-jobs-and-retention
       - alert: GokafkaDeadLettersStuck
         expr: max by (job, group, topic) (gokafka_queue_dead_pending) > 0
         for: 10m

@@ -105,6 +105,24 @@ tests:
           - {labels: '{alertname="GokafkaDeadLettersStuck",group="stuck"}', value: 1}
           - {labels: '{alertname="GokafkaJobsLost",group="expiring"}', value: 1}
           - {labels: '{alertname="GokafkaJobsLost",group="new"}', value: 1}
+  - name: unfinished jobs and retention, with a leader change
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_queue_retention_held_bytes{job="k",instance="a",topic="held"}', values: 500x20 stale}
+      - {series: 'gokafka_queue_retention_held_bytes{job="k",instance="b",topic="held"}', values: _x22 500x22}
+      - {series: 'gokafka_queue_retention_held_bytes{job="k",instance="a",topic="fine"}', values: 0x30 500x5 0x9}
+      - {series: 'gokafka_queue_retention_used_ratio{job="k",instance="a",topic="filling"}', values: 0+0.02x45}
+      - {series: 'gokafka_queue_retention_used_ratio{job="k",instance="a",topic="fine"}', values: 0.4x45}
+    promql_expr_test:
+      - expr: count by (alertname, topic) (ALERTS{alertstate="firing",topic!=""})
+        eval_time: 26m
+        exp_samples:
+          - {labels: '{alertname="GokafkaJobsNearDeletion",topic="filling"}', value: 1}
+      - expr: count by (alertname, topic) (ALERTS{alertstate="firing",topic!=""})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="GokafkaJobsNearDeletion",topic="filling"}', value: 1}
+          - {labels: '{alertname="GokafkaQueueHoldsRetention",topic="held"}', value: 1}
   - name: a broker in trouble
     interval: 1m
     input_series:

@@ -3,6 +3,7 @@ package io.gokafka.broker.admin;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.function.ToLongFunction;
 /**
  * The ways in which new settings would delete records that the old settings retain. Pure.
  *
- * @param maxAgeMillis the new retention time, if it is lower
+ * @param maxAgeMillis the new retention time of all records, or else of unfinished jobs, if it is lower
  * @param maxBytes the new retention size per partition, if it is lower
  * @param compacts whether compaction starts, or reaches newer records
  * @param isTiered whether the topic uses tiered storage before the change
@@ -32,13 +33,20 @@ public record DeletionRisk(
             "retention.bytes",
             "min.compaction.lag.ms",
             "delete.retention.ms",
+            TopicSetting.QUEUE_RETENTION,
             Tiering.ENABLE);
 
     /** Both maps must include inherited values. Empty if the topic retains at least as much as before. */
     static Optional<DeletionRisk> of(String topic, Map<String, String> oldValues, Map<String, String> newValues) {
         TopicConfig before = parsed(oldValues);
         TopicConfig after = parsed(newValues);
-        OptionalLong age = lowered(before, after, TopicConfig.Retention::maxAgeMillis);
+        OptionalLong usualAge = lowered(before, after, TopicConfig.Retention::maxAgeMillis);
+        OptionalLong age = usualAge.isPresent()
+                ? usualAge
+                : lowered(
+                        before,
+                        after,
+                        limits -> limits.whileHeld(Long.MAX_VALUE).maxAgeMillis());
         OptionalLong bytes = lowered(before, after, TopicConfig.Retention::maxBytes);
         boolean compacts = after.cleanup().compacts()
                 && (!before.cleanup().compacts()

@@ -19,6 +19,7 @@ import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.state.TableBudget;
 import io.gokafka.broker.partition.write.AppendGate;
 import io.gokafka.broker.partition.write.PartitionServices;
+import io.gokafka.broker.partition.write.RetentionHolds;
 import io.gokafka.broker.partition.write.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.thread.Loop;
@@ -143,7 +144,8 @@ final class BrokerReplicas {
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory(), metadata.fairShares()),
                 installed.appendChecks(),
                 installed.find(AppendGate.class).orElse(AppendGate.OPEN),
-                installed.find(TieredReads.class).orElse(TieredReads.NONE));
+                installed.find(TieredReads.class).orElse(TieredReads.NONE),
+                installed.find(RetentionHolds.class).orElse(RetentionHolds.NONE));
     }
 
     /**

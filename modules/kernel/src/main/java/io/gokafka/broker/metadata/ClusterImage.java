@@ -281,6 +281,11 @@ public record ClusterImage(
         TopicGuards.checkServe(this, topic);
     }
 
+    /** See {@link MetadataPart#maxRetentionMillis}. */
+    public long maxRetentionMillis(String topic) {
+        return TopicGuards.maxRetentionMillis(this, topic);
+    }
+
     /** The rack of a member. */
     public Optional<String> rack(BrokerId id) {
         return Optional.ofNullable(racks.get(id));

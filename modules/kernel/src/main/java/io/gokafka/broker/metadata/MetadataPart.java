@@ -107,6 +107,11 @@ public interface MetadataPart {
         return false;
     }
 
+    /** The age in milliseconds beyond which a topic's retention must not wait for anything; {@link Long#MAX_VALUE} for no limit. */
+    default long maxRetentionMillis(ClusterImage image, String topic) {
+        return Long.MAX_VALUE;
+    }
+
     /** Whether this part knows the id as an owner of {@link Copies}. */
     default boolean hasOwner(ClusterImage image, UUID id) {
         return false;

@@ -47,6 +47,12 @@ public final class TopicGuards {
         }
     }
 
+    static long maxRetentionMillis(ClusterImage image, String topic) {
+        return MetadataParts.INSTALLED.stream()
+                .mapToLong(part -> part.maxRetentionMillis(image, topic))
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
     public static boolean keepsRecords(ClusterImage image, UUID topic) {
         return image.pausedRetention().contains(topic)
                 || hasUnknownOwner(image, topic)

@@ -30,6 +30,7 @@ import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.common.storage.SimpleReplicaStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -264,14 +265,31 @@ public final class Partition implements HostedPartition, TopicLog {
         tracker.forgetSilent(services.clock().reachedMillis(), producerExpiration());
         TopicConfig topic = config;
         long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
-        if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
-            deletion.enforce(topic, due, services.gate().checkOf(name.topic()).isPresent());
-        }
+        expiry(topic, due).ifPresent(expiry -> deletion.enforce(expiry, 0));
         if (tracker.tier().isEmpty()) { // a topic that was tiered may be compacted before its objects are unlisted
             compaction.decide(name.topic(), topic);
         }
         compaction.shedAborted(() -> config.effectiveLog());
         trim.run();
+    }
+
+    @Override
+    public Optional<Expiry> expiry() {
+        return expiry(config, dueOffset());
+    }
+
+    private Optional<Expiry> expiry(TopicConfig topic, long due) {
+        // A copy starts where its source starts.
+        if (!replica.isLeader() || !topic.cleanup().deletes() || copy.isReadOnly()) {
+            return Optional.empty();
+        }
+        boolean isFull = services.gate().checkOf(name.topic()).isPresent();
+        return Optional.of(deletion.expiry(topic, due, isFull, services.holds().maxAgeMillis(name.topic())));
+    }
+
+    @Override
+    public void deleteExpired(long below) {
+        expiry().ifPresent(expiry -> deletion.enforce(expiry, below));
     }
 
     /** On the leader, the offset below which retention or a client has requested deletion, whether or not that is committed yet. */

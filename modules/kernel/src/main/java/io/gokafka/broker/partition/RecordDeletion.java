@@ -15,11 +15,14 @@ import io.gokafka.broker.partition.replica.LeadershipProof;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.state.StateTracker;
 import io.gokafka.broker.partition.write.PartitionServices;
+import io.gokafka.broker.partition.write.RetentionHolds;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicConfig.Retention;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -122,24 +125,43 @@ final class RecordDeletion {
     }
 
     /**
-     * On the leader, proposes the deletion that the topic's retention demands. Does not wait for the commit.
+     * What the topic's retention demands now.
      *
      * @param limit no record from this offset on is deleted; at most the high watermark
      * @param isFull whether the topic rejects records for lack of room
+     * @param hold see {@link RetentionHolds#maxAgeMillis}
      */
-    void enforce(TopicConfig topic, long limit, boolean isFull) {
+    Expiry expiry(TopicConfig topic, long limit, boolean isFull, OptionalLong hold) {
+        long now = clock.reachedMillis();
+        List<LogSegment> segments = RetentionRules.withDueBytes(
+                TierSegments.all(tracker.tier(), replica.log().segments()), limit, topic.timestamps(), now);
+        Retention usual = topic.effectiveRetention(now);
+        Retention limits = hold.isPresent() ? usual.whileHeld(hold.getAsLong()) : usual;
+        long expired = startUnder(usual, segments, limit, isFull, now);
+        long forced = hold.isPresent() ? startUnder(limits, segments, limit, isFull, now) : expired;
+        return new Expiry(segments, limits, now, expired, forced);
+    }
+
+    private long startUnder(Retention retention, List<LogSegment> segments, long limit, boolean isFull, long now) {
+        long start = RetentionRules.start(segments, limit, retention, this::hasRecords, now);
+        if (!isFull) {
+            return start;
+        }
+        PartialRetention partial = new PartialRetention(replica.log(), retention, now);
+        return Math.min(limit, partial.start(segments, Math.max(tracker.logStart(), start)));
+    }
+
+    /**
+     * On the leader, proposes the deletion that retention demands. Does not wait for the commit.
+     *
+     * @param heldFrom a hold keeps the records from this offset on
+     */
+    synchronized void enforce(Expiry expiry, long heldFrom) {
         if (!replica.isLeader()) {
             return;
         }
         long start = tracker.logStart();
-        long now = clock.reachedMillis();
-        List<LogSegment> segments = RetentionRules.withDueBytes(
-                TierSegments.all(tracker.tier(), replica.log().segments()), limit, topic.timestamps(), now);
-        long newStart = RetentionRules.start(segments, limit, topic.effectiveRetention(now), this::hasRecords, now);
-        if (isFull) {
-            PartialRetention partial = new PartialRetention(replica.log(), topic.effectiveRetention(now), now);
-            newStart = Math.min(limit, partial.start(segments, Math.max(start, newStart)));
-        }
+        long newStart = Math.max(expiry.forcedBelow(), Math.min(expiry.expiredBelow(), heldFrom));
         deletableBelow.accumulateAndGet(newStart, Math::max);
         if (newStart > start && replica.isLeaderReady() && underway.isDone()) {
             LOG.log(

@@ -4,6 +4,7 @@ import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.broker.partition.write.CopyWriter;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A feature's access to a partition of a client's topic. Records are appended by produce requests, or by a link or a restore through
@@ -18,6 +19,15 @@ public interface TopicLog extends LocalPartition {
 
     /** Keeps the leader's present records from deletion and compaction. The caller closes the pin. */
     LogPin pin();
+
+    /** What retention wants to delete now; empty on a follower, in a read-only copy, and without the delete policy. May block. */
+    Optional<Expiry> expiry();
+
+    /**
+     * On the leader, proposes to delete the expired records below an offset, despite the topic's {@linkplain
+     * io.gokafka.broker.partition.write.RetentionHolds hold}. May block, but does not wait for the commit, so call it again later.
+     */
+    void deleteExpired(long below);
 
     /** Compaction may have removed tombstones below this offset; cheap. A reader that was below this offset may have missed a deletion. */
     long tombstonesBelow();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A topic's settings, with the broker's defaults for those that are not set. {@link TopicSetting} defines the available settings.
@@ -39,13 +40,38 @@ public record TopicConfig(
      *
      * @param maxAgeMillis the maximum age in milliseconds, based on the records' timestamps; {@link #FOREVER} for no limit
      * @param maxBytes the maximum size of a partition; {@link #FOREVER} for no limit
+     * @param maxHeldMillis the maximum age of records that a queue has not finished, if it is higher; {@link #FOREVER} for no limit
      */
-    public record Retention(long maxAgeMillis, long maxBytes) {
+    public record Retention(long maxAgeMillis, long maxBytes, long maxHeldMillis) {
         /** No limit. */
         public static final long FOREVER = -1;
 
         /** Apache Kafka's default of seven days, with no size limit. */
         public static final Retention DEFAULT = new Retention(604_800_000L, FOREVER);
+
+        /** A retention that waits for queues without limit. */
+        public Retention(long maxAgeMillis, long maxBytes) {
+            this(maxAgeMillis, maxBytes, FOREVER);
+        }
+
+        /** The retention of records that may be held up to an age in milliseconds; {@link Long#MAX_VALUE} for no limit. */
+        public Retention whileHeld(long atMost) {
+            long held = maxHeldMillis == FOREVER ? atMost : Math.min(maxHeldMillis, atMost);
+            return withMaxAge(
+                    maxAgeMillis == FOREVER || held == Long.MAX_VALUE ? FOREVER : Math.max(maxAgeMillis, held));
+        }
+
+        Retention withMaxAge(long millis) {
+            return new Retention(millis, maxBytes, maxHeldMillis);
+        }
+
+        Retention withMaxBytes(long bytes) {
+            return new Retention(maxAgeMillis, bytes, maxHeldMillis);
+        }
+
+        Retention withMaxHeld(long millis) {
+            return new Retention(maxAgeMillis, maxBytes, millis);
+        }
     }
 
     /**
@@ -216,9 +242,11 @@ public record TopicConfig(
     }
 
     private Retention plusDelay(Retention limits, long now) {
-        return limits.maxAgeMillis() == Retention.FOREVER
-                ? limits
-                : new Retention(plusDelay(limits.maxAgeMillis(), now), limits.maxBytes());
+        LongUnaryOperator delayed = age -> age == Retention.FOREVER ? age : plusDelay(age, now);
+        return new Retention(
+                delayed.applyAsLong(limits.maxAgeMillis()),
+                limits.maxBytes(),
+                delayed.applyAsLong(limits.maxHeldMillis()));
     }
 
     /** The compaction settings, with lags measured from the time a record becomes due. */

@@ -55,6 +55,9 @@ public record TopicSetting(
     /** The name of the setting that prevents a topic and its records from being deleted. Apache Kafka has no such setting. */
     public static final String DELETION_PROTECTION = "deletion.protection";
 
+    /** The name of the setting that limits how long retention waits for queues. Apache Kafka has no such setting. */
+    public static final String QUEUE_RETENTION = "queue.retention.ms";
+
     private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+");
     private static final Pattern SPACE = Pattern.compile("\\s*,\\s*");
@@ -79,7 +82,7 @@ public record TopicSetting(
                                                 TopicSettings.EFFECTIVE.stream()
                                                         .map(TopicSetting::name)
                                                         .toList())
-                                        + ", deletion.protection, local.retention.{bytes,ms}, remote.storage.enable, remote.log.{copy.disable,delete.on.disable}"
+                                        + ", deletion.protection, local.retention.{bytes,ms}, queue.retention.ms, remote.storage.enable, remote.log.{copy.disable,delete.on.disable}"
                                         + TopicSettings.OF_FEATURES.stream()
                                                 .filter(setting -> !setting.isAlias())
                                                 .map(setting -> ", " + setting.name())

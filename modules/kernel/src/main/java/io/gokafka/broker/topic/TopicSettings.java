@@ -7,7 +7,6 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.service.FeatureServices;
 import io.gokafka.broker.topic.TopicConfig.Cleanup;
 import io.gokafka.broker.topic.TopicConfig.Compaction;
-import io.gokafka.broker.topic.TopicConfig.Retention;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -138,12 +137,11 @@ final class TopicSettings {
                             "Bytes to retain per partition before the oldest segments are deleted; -1 for no limit.")
                     .of(
                             c -> c.retention().maxBytes(),
-                            (c, bytes) -> c.with(new Retention(c.retention().maxAgeMillis(), bytes))),
+                            (c, bytes) -> c.with(c.retention().withMaxBytes(bytes))),
             time("retention.ms", -1, "How long to retain a segment, measured from its newest record; -1 for no limit.")
                     .of(
                             c -> c.retention().maxAgeMillis(),
-                            (c, millis) ->
-                                    c.with(new Retention(millis, c.retention().maxBytes()))),
+                            (c, millis) -> c.with(c.retention().withMaxAge(millis))),
             size(
                             "segment.bytes",
                             DescribeConfig.Type.INT,
@@ -223,6 +221,14 @@ final class TopicSettings {
                 return config;
             });
 
+    private static final TopicSetting QUEUE_RETENTION = time(
+                    TopicSetting.QUEUE_RETENTION,
+                    -1,
+                    "How long to retain records that a queue has not finished, if longer than retention.ms; -1 for no limit, and 0 to apply retention.ms to them too.")
+            .of(
+                    c -> c.retention().maxHeldMillis(),
+                    (c, millis) -> c.with(c.retention().withMaxHeld(millis)));
+
     static final List<TopicSetting.Provider> PROVIDERS = FeatureServices.load(
             TopicSetting.Provider.class,
             ServiceLoader.load(TopicSetting.Provider.class, TopicSetting.class.getClassLoader()));
@@ -232,7 +238,12 @@ final class TopicSettings {
 
     /** Every topic setting of the kernel and of the features, sorted by name. */
     static final List<TopicSetting> ALL = Stream.of(
-                    EFFECTIVE, OF_COMPRESSION, List.of(PROTECTION), OF_TIERING, OF_FEATURES, TopicHints.ALL)
+                    EFFECTIVE,
+                    OF_COMPRESSION,
+                    List.of(PROTECTION, QUEUE_RETENTION),
+                    OF_TIERING,
+                    OF_FEATURES,
+                    TopicHints.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(TopicSetting::name))
             .toList();

@@ -47,7 +47,11 @@ import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.replica.Background;
 import io.gokafka.broker.partition.replica.FreeSpace;
+import io.gokafka.broker.partition.state.TableBudget;
+import io.gokafka.broker.partition.write.AppendCheck;
+import io.gokafka.broker.partition.write.AppendGate;
 import io.gokafka.broker.partition.write.PartitionServices;
+import io.gokafka.broker.partition.write.RetentionHolds;
 import io.gokafka.broker.partition.write.TransactionCheck;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.peer.Peers;
@@ -61,6 +65,7 @@ import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.tier.TieredReads;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.common.request.DescribeFounding;
 import io.gokafka.common.request.DescribeLeaders;
@@ -251,12 +256,17 @@ public final class BrokerWorld implements AutoCloseable {
                 topic -> TopicConfig.defaults(LogConfig.DEFAULT, MAX_BATCH, TopicConfig.Retention.DEFAULT)
                         .with(metadata.image().configsOf(topic, SELF)),
                 new PartitionServices(
-                        InstantSource.system(),
+                        kernel.clock(),
                         consensus::reachable,
-                        Duration.ofDays(1),
+                        () -> Duration.ofDays(1),
                         Background.threads(),
                         freeSpace,
-                        transactions),
+                        transactions,
+                        TableBudget.unbounded(),
+                        AppendCheck.NONE,
+                        AppendGate.OPEN,
+                        TieredReads.NONE,
+                        features.find(RetentionHolds.class).orElse(RetentionHolds.NONE)),
                 internalTopics,
                 reports);
         host = newHost();

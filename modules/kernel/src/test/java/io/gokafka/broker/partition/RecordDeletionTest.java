@@ -36,11 +36,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over logs in files. */
 final class RecordDeletionTest {
@@ -254,6 +257,52 @@ final class RecordDeletionTest {
         Await.until("the space is free", () -> world.partition().replica().log().sizeInBytes() < 1000);
         assertEquals(1, world.produced(plain("b")));
         assertEquals(List.of("b"), read(1));
+    }
+
+    @Test
+    void aHeldTopicLosesExpiredRecordsOnlyAsTheyAreReleased() {
+        world.heldUpTo = OptionalLong.of(Long.MAX_VALUE);
+        world.configure(Map.of("retention.ms", "1000"));
+        world.produced(at(world.now(), "a", "b", "c"));
+        world.partition().deleteExpired(3);
+        assertEquals(0, reader().logStartOffset(), "nothing is too old yet");
+
+        world.advance(Duration.ofDays(1000));
+        world.partition().maintain();
+        assertEquals(0, reader().logStartOffset());
+        world.partition().deleteExpired(2);
+        assertEquals(2, reader().logStartOffset());
+        Expiry expiry = world.partition().expiry().orElseThrow();
+        assertTrue(expiry.heldBytes(2) > 0);
+        assertEquals(0, expiry.heldBytes(3));
+        assertEquals(0, expiry.usedRatio(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 4000, 4000", "4000, 9000, 4000", "9000, 4000, 4000", "0, 9000, 1000", "-1, 10, 1000"})
+    void aHoldEndsAtTheLowerOfItsLimitsButNotBeforeTheRetention(long ofTopic, long ofHold, long deletedAt) {
+        world.heldUpTo = OptionalLong.of(ofHold);
+        world.configure(Map.of("retention.ms", "1000", "queue.retention.ms", Long.toString(ofTopic)));
+        world.produced(at(world.now(), "a"));
+        world.advance(Duration.ofMillis(deletedAt / 2));
+        world.partition().maintain();
+        assertEquals(0, reader().logStartOffset());
+        assertEquals(0.5, world.partition().expiry().orElseThrow().usedRatio(0));
+
+        world.advance(Duration.ofMillis(deletedAt / 2 + 1));
+        world.partition().maintain();
+        assertEquals(1, reader().logStartOffset());
+    }
+
+    @Test
+    void theEndOfAHoldDeletesNothingFromATopicThatIsRetainedForever() {
+        world.heldUpTo = OptionalLong.of(1000);
+        world.configure(Map.of("retention.ms", "-1", "queue.retention.ms", "0"));
+        world.produced(at(world.now(), "a"));
+        world.advance(Duration.ofDays(1));
+        world.partition().maintain();
+        world.partition().deleteExpired(1);
+        assertEquals(0, reader().logStartOffset());
     }
 
     @Test

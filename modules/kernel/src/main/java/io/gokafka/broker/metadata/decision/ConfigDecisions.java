@@ -16,6 +16,7 @@ import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.TopicGuards;
 import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
@@ -99,6 +100,14 @@ public final class ConfigDecisions {
     /** Rejects topic settings that are invalid. */
     static void check(String topic, Map<String, String> configs, ClusterImage image) {
         TopicConfig.check(configs);
+        // An older broker would reject the writes to a topic with a setting that it does not know.
+        if (configs.containsKey(TopicSetting.QUEUE_RETENTION) && !image.level().includes(FeatureLevel.REMOVALS)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_CONFIG,
+                    "topic setting '" + TopicSetting.QUEUE_RETENTION + "' requires feature level "
+                            + FeatureLevel.REMOVALS.number()
+                            + ": finish upgrading the brokers first; see 'gokafka status'");
+        }
         TieringRules.check(configs);
         checkWithDefaults(configs, image.brokerConfigs());
         TopicGuards.checkSettings(image, topic, configs);

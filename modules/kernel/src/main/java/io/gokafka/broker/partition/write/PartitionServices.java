@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  * @param checks the features' checks of batches
  * @param gate closes topics to new records
  * @param tiers reads from tiered storage
+ * @param holds makes time retention wait
  */
 public record PartitionServices(
         BrokerClock clock,
@@ -36,7 +37,8 @@ public record PartitionServices(
 
         AppendCheck checks,
         AppendGate gate,
-        TieredReads tiers) {
+        TieredReads tiers,
+        RetentionHolds holds) {
     /** Without features. */
     public PartitionServices(
             InstantSource clock,
@@ -56,7 +58,8 @@ public record PartitionServices(
                 tables,
                 AppendCheck.NONE,
                 AppendGate.OPEN,
-                TieredReads.NONE);
+                TieredReads.NONE,
+                RetentionHolds.NONE);
     }
 
     /** Without a bound for the tables of all partitions together. */

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -82,6 +83,9 @@ public final class PartitionWorld implements AutoCloseable {
         this(true, new MemoryDisk()::open, transactions, tables);
     }
 
+    /** See {@link RetentionHolds#maxAgeMillis}. */
+    public volatile OptionalLong heldUpTo = OptionalLong.empty();
+
     private PartitionWorld(boolean leads, Supplier<Storage> disk, TransactionCheck transactions) {
         this(leads, disk, transactions, TableBudget.unbounded());
     }
@@ -106,7 +110,8 @@ public final class PartitionWorld implements AutoCloseable {
                 tables,
                 schemas,
                 AppendGate.OPEN,
-                TieredReads.NONE);
+                TieredReads.NONE,
+                _ -> heldUpTo);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();

@@ -66,7 +66,7 @@ public enum ShareGroupSetting {
             "share.queue.topics",
             DescribeConfig.Type.STRING,
             "",
-            "Comma-separated topics whose records count toward the group even before any member has fetched. Requires share.auto.offset.reset=earliest."),
+            "Comma-separated topics whose records count toward the group even before any member has fetched. Requires share.auto.offset.reset=earliest. Time retention in these topics waits for the group's unfinished records."),
     RECORD_LOCK_DURATION(
             "share.record.lock.duration.ms",
             "group-share-record-lock-duration",

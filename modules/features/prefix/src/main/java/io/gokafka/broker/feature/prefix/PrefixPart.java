@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.prefix;
 
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
@@ -22,6 +23,13 @@ public final class PrefixPart implements MetadataPart {
         LimitRules.firstViolation(image, Prefixes.of(image), plan).ifPresent(violation -> {
             throw new RequestException(ErrorCode.STATE_LIMIT_REACHED, violation.message());
         });
+    }
+
+    @Override
+    public long maxRetentionMillis(ClusterImage image, String topic) {
+        return Prefixes.of(image).covering(topic).stream()
+                .mapToLong(prefix -> prefix.limit(PrefixLimit.MAX_RETENTION))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     private static final class Replayed implements MetadataPart.State {

@@ -93,11 +93,11 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
     @Override
     public Instance create(Settings settings, TopicDirectory topics) {
         ShareSettings own = ShareSettings.from(settings);
-        return context -> context.find(ShareGroups.class)
-                .ifPresent(groups -> install(context, groups, own, settings.get(TOPIC_PARTITIONS)));
+        return context -> context.find(ShareGroups.class).ifPresent(groups -> install(context, groups, own, settings));
     }
 
-    private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, int partitions) {
+    private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, Settings broker) {
+        int partitions = broker.get(TOPIC_PARTITIONS);
         Kernel kernel = context.kernel();
         CoordinatorClock clock = clocks.apply(kernel);
         StateBudget budget = StateBudget.install(
@@ -144,6 +144,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 Worker.of("share-progress", ProgressWatch.INTERVAL, new ProgressWatch(services, groups, meter)::check));
         context.addJob(Worker.of(
                 "share-topics", ShareMaintenance.INTERVAL, new QueueTopics(services, meter, coordinators)::check));
+        QueueRetention.install(context, services, meter, QueueRetention.interval(broker));
         PortableStates.of(context)
                 .add(new QueueState(
                         kernel.caller(),
