@@ -47,6 +47,11 @@ public interface Transport extends AutoCloseable {
         return Map.of();
     }
 
+    /** The bound addresses on which Kafka clients need neither TLS nor a login. Called once, after startup. */
+    default List<HostPort> anonymousKafkaAddresses() {
+        return List.of();
+    }
+
     /**
      * Lets this transport's ports serve other protocols too. The broker calls this once, after all transports have started.
      *

@@ -12,6 +12,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -48,20 +49,44 @@ final class ClientConnection implements HttpRequest.Peer {
     private boolean isLoggedIn;
     private boolean isClosed;
 
-    /** Takes one of the port's slots for unauthenticated connections, which may evict another one. */
-    ClientConnection(GuardedConnector port, SocketChannel channel, InetSocketAddress remote) {
+    private ClientConnection(GuardedConnector port, SocketChannel channel, ConnectionSlot slot) {
         this.port = port;
         this.channel = channel;
         socket = channel;
-        slot = port.guard().admitUnauthenticated(remote, this::close).orElseThrow();
+        this.slot = slot;
+    }
+
+    /**
+     * Takes one of the port's slots for unauthenticated connections, which may evict another one. Empty if the address has too many
+     * connections.
+     */
+    static Optional<ClientConnection> admit(GuardedConnector port, SocketChannel channel, InetSocketAddress remote) {
+        CompletableFuture<ClientConnection> created = new CompletableFuture<>();
+        Runnable evict = () -> {
+            var _ = created.thenAccept(ClientConnection::close);
+        };
+        Optional<ClientConnection> admitted =
+                port.guard().admitUnauthenticated(remote, evict).map(slot -> new ClientConnection(port, channel, slot));
+        admitted.ifPresent(created::complete);
+        return admitted;
     }
 
     /** Hands the channel to an end point, which must be closed instead from now on. */
-    synchronized void readBy(Closeable endPoint) throws IOException {
+    synchronized void readBy(ClientEndPoint endPoint) throws IOException {
         if (isClosed) {
             throw new IOException("the connection is closed");
         }
         socket = endPoint;
+    }
+
+    /** The end point below TLS. A connection has one by the time that a request arrives. */
+    synchronized ClientEndPoint endPoint() {
+        return (ClientEndPoint) socket;
+    }
+
+    /** The thread that is handling a request. */
+    synchronized Optional<Thread> worker() {
+        return Optional.ofNullable(worker);
     }
 
     ConnectionSlot slot() {
@@ -158,7 +183,7 @@ final class ClientConnection implements HttpRequest.Peer {
     /** Restarts the deadline for the next request. A client that was told to close gets a short grace period. */
     synchronized void answered(boolean stays) {
         worker = null;
-        mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
+        mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? port.keepAlive() : HttpLimits.HEAD_TIME);
     }
 
     private synchronized void mustGoOnWithin(Duration time) {

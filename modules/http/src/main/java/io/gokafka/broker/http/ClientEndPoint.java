@@ -38,6 +38,11 @@ final class ClientEndPoint extends SocketChannelEndPoint {
         return client.tls().isPresent() ? fillInTurn(buffer) : client.lines().fill(buffer, this::fillInTurn);
     }
 
+    /** Reads bytes that Jetty will never see. */
+    int fillRaw(ByteBuffer buffer) throws IOException {
+        return super.fill(buffer);
+    }
+
     private int fillInTurn(ByteBuffer buffer) throws IOException {
         if (readInTurn.get() >= TURN_BYTES) {
             return 0;

@@ -86,27 +86,16 @@ final class Exchange {
     /** Sends the {@code ready} response, or else the handler's. Blocks. */
     void serve(Optional<HttpAnswer> ready, HttpHandler handler, UserShares answers) {
         client.answering();
+        PendingResponse pending = new PendingResponse(client, answers);
         boolean isSent = false;
         try {
-            HttpAnswer answer = ready.isPresent() ? ready.get() : answer(handler);
-            long held = answer.body().length
-                    + answer.rest().map(BodyParts::heldBytes).orElse(0L);
-            long counted = held > HttpLimits.SMALL_BYTES ? held : 0;
-            Optional<UserShares.Share> memory = answers.takeAtOnce(client.user(), counted);
-            try {
-                answer = memory.isPresent()
-                        ? answer
-                        : HttpAnswer.error(503, "too many large responses are in flight; try again");
-                body.skipIfSmall();
-                send(answer);
-            } finally {
-                memory.ifPresent(UserShares.Share::close);
-            }
+            deliver(ready.isPresent() ? ready.get() : answer(handler, pending), pending);
             body.drain();
             isSent = true;
         } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
             LOG.log(Level.DEBUG, () -> "Failed to send the response to " + request + ": " + e);
         } finally {
+            pending.release();
             client.answered(stays);
             if (isSent) {
                 done.succeeded();
@@ -117,10 +106,33 @@ final class Exchange {
         }
     }
 
-    private HttpAnswer answer(HttpHandler handler) throws InterruptedException {
+    private void deliver(HttpAnswer answer, PendingResponse pending)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        boolean fits = pending.reserve(
+                answer.body().length + answer.rest().map(BodyParts::heldBytes).orElse(0L));
+        boolean isDelivered = false;
         try {
-            return handler.answer(request);
+            body.skipIfSmall();
+            // A 401 forces the client to reconnect, so that it presents its certificate again.
+            stays = !pending.isCallerGone() && body.isRead() && answer.status() != 401 && client.mayStay();
+            send(fits ? answer : HttpAnswer.error(503, "too many large responses are in flight; try again"));
+            isDelivered = fits;
+        } catch (TimeoutException e) {
+            client.close(); // first, so that the client cannot get the rest of a response that is undone
+            throw e;
+        } finally {
+            pending.release();
+            if (!isDelivered) {
+                pending.notSent();
+            }
+        }
+    }
+
+    private HttpAnswer answer(HttpHandler handler, PendingResponse pending) throws InterruptedException {
+        try {
+            return handler.answer(request, pending);
         } catch (RuntimeException e) {
+            pending.notSent();
             return failure(e);
         } finally {
             body.release();
@@ -141,8 +153,6 @@ final class Exchange {
 
     /** Only time spent waiting for the client counts against the transfer timeout. */
     private void send(HttpAnswer answer) throws InterruptedException, ExecutionException, TimeoutException {
-        // A 401 forces the client to reconnect, so that it presents its certificate again.
-        stays = body.isRead() && answer.status() != 401 && client.mayStay();
         putHead(answer, response, stays);
         BodyParts rest = answer.rest().filter(BodyParts::hasNext).orElse(null);
         long nanosLeft = sendPart(answer.body(), rest == null, HttpLimits.TRANSFER_TIME.toNanos());
@@ -180,9 +190,11 @@ final class Exchange {
     static void putHead(HttpAnswer answer, Response response, boolean keepsAlive) {
         response.setStatus(answer.status());
         HttpFields.Mutable headers = response.getHeaders();
-        headers.put(HttpHeader.CONTENT_TYPE, answer.type());
-        if (answer.rest().isEmpty()) {
-            headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length);
+        if (answer.status() != HttpAnswer.NO_CONTENT) {
+            headers.put(HttpHeader.CONTENT_TYPE, answer.type());
+            if (answer.rest().isEmpty()) {
+                headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length);
+            }
         }
         headers.put(HttpHeader.CACHE_CONTROL, "no-store");
         headers.put("X-Content-Type-Options", "nosniff");

@@ -1,9 +1,9 @@
 package io.gokafka.broker.http;
 
-import io.gokafka.api.access.AddressLimit;
 import io.gokafka.api.access.Security;
 import io.gokafka.common.port.PortGuard;
 import io.gokafka.common.port.PortLimits;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -11,6 +11,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +19,7 @@ import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.server.ServerConnector;
 
 /** Registers each accepted connection with the port's {@link PortGuard}, and closes connections that time out. */
@@ -25,15 +27,17 @@ final class GuardedConnector extends ServerConnector {
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
     private final PortLimits limits;
+    private final HttpProfile profile;
     private final PortGuard guard;
     private final Map<SocketChannel, ClientConnection> open = new ConcurrentHashMap<>();
     private final AtomicInteger loggedIn = new AtomicInteger();
+    private volatile boolean isDraining;
 
-    GuardedConnector(Server server, PortLimits limits, Security security, ConnectionFactory... protocols) {
+    GuardedConnector(Server server, PortLimits limits, HttpProfile profile, Security security, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
         this.limits = limits;
-        // Health probes share their IP address with other clients, so there is no per-address limit.
-        guard = new PortGuard(limits, security, AddressLimit.NONE, System::nanoTime);
+        this.profile = profile;
+        guard = new PortGuard(limits, security, profile.byAddress(security), System::nanoTime);
         setIdleTimeout(0); // trickling bytes would reset it, so ClientConnection has deadlines instead
     }
 
@@ -60,7 +64,8 @@ final class GuardedConnector extends ServerConnector {
     protected void configure(Socket socket) {
         super.configure(socket);
         SocketChannel channel = socket.getChannel();
-        open.put(channel, new ClientConnection(this, channel, (InetSocketAddress) socket.getRemoteSocketAddress()));
+        ClientConnection.admit(this, channel, (InetSocketAddress) socket.getRemoteSocketAddress())
+                .ifPresentOrElse(connection -> open.put(channel, connection), () -> IO.close(channel));
     }
 
     @Override
@@ -83,9 +88,27 @@ final class GuardedConnector extends ServerConnector {
         loggedIn.incrementAndGet();
     }
 
-    /** Idle connections get at most half of the slots, so that they cannot lock out a request. */
     boolean hasRoomForIdle() {
-        return loggedIn.get() <= limits.connections() / 2;
+        return !isDraining && loggedIn.get() <= profile.keptConnections(limits.connections());
+    }
+
+    Duration keepAlive() {
+        return profile.keepAlive();
+    }
+
+    /** Waits for the requests that are in progress now. The broker has stopped serving, so later ones can only be rejected. */
+    void drain() {
+        isDraining = true;
+        Deadline deadline = Deadline.in(profile.drainTime());
+        List<Thread> workers =
+                open.values().stream().flatMap(each -> each.worker().stream()).toList();
+        try {
+            for (Thread worker : workers) {
+                worker.join(Duration.ofNanos(deadline.remainingNanos()));
+            }
+        } catch (InterruptedException _) {
+            // The caller wants to stop right away.
+        }
     }
 
     void forget(SocketChannel channel, boolean wasLoggedIn) {

@@ -28,6 +28,9 @@ public record HttpAnswer(int status, String type, byte[] body, Map<String, Strin
     /** The status of a successful response. */
     public static final int OK = 200;
 
+    /** The status of a successful response without a body. */
+    public static final int NO_CONTENT = 204;
+
     /** A response whose whole body is in memory. */
     public HttpAnswer(int status, String type, byte[] body, Map<String, String> headers) {
         this(status, type, body, headers, Optional.empty());

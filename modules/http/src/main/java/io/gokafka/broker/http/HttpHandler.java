@@ -14,6 +14,11 @@ public interface HttpHandler {
         return HttpLimits.SETTING;
     }
 
+    /** What the port is sized for. Called once. */
+    default HttpProfile profile() {
+        return HttpProfile.TOOLS;
+    }
+
     /**
      * Handles a health probe; empty for any other request. Runs on a thread shared by all connections, so it must not block, compute for
      * long or read the body.
@@ -25,4 +30,9 @@ public interface HttpHandler {
      * HttpRequest.Peer#compute}.
      */
     HttpAnswer answer(HttpRequest request) throws InterruptedException;
+
+    /** What the server calls. A handler overrides it if it must know whether its responses arrive. */
+    default HttpAnswer answer(HttpRequest request, Delivery delivery) throws InterruptedException {
+        return answer(request);
+    }
 }

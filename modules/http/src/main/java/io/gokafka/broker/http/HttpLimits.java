@@ -21,6 +21,9 @@ final class HttpLimits {
     /** Request and response bodies up to this size do not count against a memory budget. */
     static final int SMALL_BYTES = 32 << 10;
 
+    /** A body of a known length up to this size is cheaper to read than to hand to another thread. */
+    static final int CHEAP_BODY_BYTES = 8 << 10;
+
     /** The total memory for larger request bodies. */
     static final int BODIES_BYTES = HeapScale.HEAP.shrink(32 << 20);
 
@@ -45,7 +48,11 @@ final class HttpLimits {
     private HttpLimits() {}
 
     /** Allows fewer connections if the open file limit is low, because the logs need those descriptors. */
-    static PortLimits ofPort(String setting) {
-        return PortLimits.forClients(setting, FileDescriptors.share(MAX_CONNECTIONS, 8, 8));
+    static int toolConnections() {
+        return FileDescriptors.share(MAX_CONNECTIONS, 8, 8);
+    }
+
+    static PortLimits ofPort(String setting, HttpProfile profile) {
+        return PortLimits.forClients(setting, profile.connections());
     }
 }

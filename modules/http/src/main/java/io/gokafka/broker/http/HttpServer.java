@@ -24,7 +24,7 @@ public interface HttpServer extends AutoCloseable {
     /** The bound address, with the actual port even if 0 was requested. */
     HostPort boundAddress();
 
-    /** Releases the address and aborts requests in progress. Idempotent. */
+    /** Releases the address and aborts requests in progress, after giving those of {@linkplain HttpProfile#applications applications} up to 10 s to finish. Idempotent. */
     @Override
     void close();
 }

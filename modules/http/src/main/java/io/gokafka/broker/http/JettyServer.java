@@ -27,8 +27,8 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 final class JettyServer implements HttpServer {
     private static final System.Logger LOG = System.getLogger(JettyServer.class.getName());
 
-    /** One acceptor, one selector and two workers. */
-    private static final int THREADS = 4;
+    /** One acceptor and one selector. */
+    private static final int NETWORK_THREADS = 2;
 
     /** The kernel drops connections beyond the backlog, and their clients retry only after a second. */
     private static final int BACKLOG = 4096;
@@ -43,10 +43,12 @@ final class JettyServer implements HttpServer {
     }
 
     private final Server server;
+    private final GuardedConnector connector;
     private final Dispatcher dispatcher;
     private final HostPort boundAddress;
 
-    private JettyServer(Server server, Dispatcher dispatcher, HostPort boundAddress) {
+    private JettyServer(Server server, GuardedConnector connector, Dispatcher dispatcher, HostPort boundAddress) {
+        this.connector = connector;
         this.server = server;
         this.dispatcher = dispatcher;
         this.boundAddress = boundAddress;
@@ -55,15 +57,16 @@ final class JettyServer implements HttpServer {
     /** See {@link HttpServer#start}. */
     static HttpServer listen(HostPort address, HttpHandler handler, Security security) {
         ServerSocketChannel socket = bind(address, handler.setting());
-        Server server = new Server(threads(), new ScheduledExecutorScheduler("http-timer", true), buffers());
+        HttpProfile profile = handler.profile();
+        Server server = new Server(threads(NETWORK_THREADS + profile.workerThreads()), new ScheduledExecutorScheduler("http-timer", true), buffers());
         Dispatcher dispatcher = new Dispatcher(handler);
         server.setHandler(dispatcher);
         server.setErrorHandler(new JettyErrorHandler(handler));
         GuardedConnector connector =
-                new GuardedConnector(server, HttpLimits.ofPort(handler.setting()), security, protocols(security));
+                new GuardedConnector(server, HttpLimits.ofPort(handler.setting(), profile), profile, security, protocols(security));
         server.addConnector(connector);
         JettyServer started = new JettyServer(
-                server, dispatcher, new HostPort(address.host(), socket.socket().getLocalPort()));
+                server, connector, dispatcher, new HostPort(address.host(), socket.socket().getLocalPort()));
         try {
             connector.open(socket);
             server.start();
@@ -75,8 +78,8 @@ final class JettyServer implements HttpServer {
         return started;
     }
 
-    private static QueuedThreadPool threads() {
-        QueuedThreadPool threads = new QueuedThreadPool(THREADS, THREADS);
+    private static QueuedThreadPool threads(int count) {
+        QueuedThreadPool threads = new QueuedThreadPool(count, count);
         threads.setName("http");
         threads.setDaemon(true);
         threads.setReservedThreads(0);
@@ -160,6 +163,7 @@ final class JettyServer implements HttpServer {
     public void close() {
         boolean wasInterrupted = Thread.interrupted(); // Jetty would stop halfway
         try {
+            connector.drain();
             server.stop();
         } catch (Exception e) {
             LOG.log(Level.WARNING, "The HTTP server did not shut down cleanly: {0}", e.toString());

@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.Trailers;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
 
-/** A request body, with a fixed length or chunked. Used by one virtual thread, which only waits while platform threads decode. */
+/** A request body, with a fixed length or chunked. Used by one virtual thread, which leaves all but the smallest to platform threads. */
 final class RequestBody {
     private final Request request;
     private final ClientConnection client;
@@ -41,11 +42,15 @@ final class RequestBody {
     /** Blocks until the whole body has arrived. Throws {@link RequestException} if it is too large, too slow or malformed. */
     byte[] read() {
         checkSize(request.getLength());
+        long head = headBytes();
+        if (head > HttpLimits.SMALL_BYTES) {
+            reserve(head);
+        }
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         readAll(content -> {
             checkSize(count);
-            if (count > HttpLimits.SMALL_BYTES && share.isEmpty()) {
-                reserve();
+            if (head + count > HttpLimits.SMALL_BYTES && share.isEmpty()) {
+                reserve(head);
             }
             all.writeBytes(BufferUtil.toArray(content));
         });
@@ -60,9 +65,18 @@ final class RequestBody {
         }
     }
 
-    private void reserve() {
+    /** The headers stay in memory for as long as the body does, which for a long poll is a minute. */
+    private long headBytes() {
+        long bytes = 0;
+        for (HttpField field : request.getHeaders()) {
+            bytes += field.getName().length() + String.valueOf(field.getValue()).length();
+        }
+        return bytes;
+    }
+
+    private void reserve(long head) {
         long length = request.getLength() < 0 ? HttpLimits.MAX_BODY_BYTES : request.getLength();
-        share = memory.takeAtOnce(client.user(), length);
+        share = memory.takeAtOnce(client.user(), head + length);
         if (share.isEmpty()) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
@@ -99,9 +113,10 @@ final class RequestBody {
 
     private void readAll(Consumer<ByteBuffer> taker) {
         Deadline deadline = Deadline.in(HttpLimits.TRANSFER_TIME);
+        boolean isCheap = request.getLength() >= 0 && request.getLength() <= HttpLimits.CHEAP_BODY_BYTES;
         while (!isRead) {
             isBegun = true;
-            CountDownLatch more = client.compute(() -> readAvailable(taker));
+            CountDownLatch more = isCheap ? readAvailable(taker) : client.compute(() -> readAvailable(taker));
             try {
                 if (!more.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS) || (!isRead && deadline.passed())) {
                     throw broken(

@@ -2,6 +2,7 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.access.Security;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
@@ -54,7 +55,7 @@ record Ports(BrokerConfig config, LoadedPlugins plugins, BrokerSecurity security
         transports.forEach(transport -> transport.offerForeignConnectionsTo(
                 connection -> transports.stream().anyMatch(other -> other.adopt(connection))));
         HostPort httpAdvertised = config.listeners().httpAdvertised(http.boundAddress());
-        features.ports().forEach(port -> endpoints.put(port.name(), bind(port, guarded, httpAdvertised.host())));
+        features.ports().forEach(port -> endpoints.put(port.name(), bind(port, guarded, httpAdvertised.host(), transports)));
         if (!security.ports().isRequired()) {
             open.add(BrokerInfo.HTTP, http.boundAddress());
             open.add(BrokerInfo.RAFT, config.listeners().raft());
@@ -66,11 +67,12 @@ record Ports(BrokerConfig config, LoadedPlugins plugins, BrokerSecurity security
     }
 
     /** Returns the advertised address. A port bound to the wildcard address is advertised with the HTTP port's host. */
-    private HostPort bind(HttpPort port, Requests guarded, String httpHost) {
-        HttpHandler routes = port.handler().apply(new ThrottledRequests(guarded, security.quotas()), security.ports());
-        HostPort bound = parts.add(port.name() + " server", HttpServer.start(port.address(), routes, security.ports()))
+    private HostPort bind(HttpPort port, Requests guarded, String httpHost, List<Transport> transports) {
+        Security access = AnonymousAccess.securityOf(port, security.ports(), transports);
+        HttpHandler routes = port.handler().apply(new ThrottledRequests(guarded, security.quotas()), access);
+        HostPort bound = parts.add(port.name() + " server", HttpServer.start(port.address(), routes, access))
                 .boundAddress();
-        if (!security.ports().isRequired()) {
+        if (!access.isRequired()) {
             security.openPorts().add(port.name(), bound);
         }
         return bound.isWildcard() ? new HostPort(httpHost, bound.port()) : bound;

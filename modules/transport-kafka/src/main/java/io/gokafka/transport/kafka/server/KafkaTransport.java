@@ -147,6 +147,14 @@ public final class KafkaTransport implements Transport {
     }
 
     @Override
+    public List<HostPort> anonymousKafkaAddresses() {
+        return acceptors.stream()
+                .filter(each -> each.entrance().protocol() == Protocol.PLAINTEXT)
+                .map(Acceptor::bound)
+                .toList();
+    }
+
+    @Override
     public Map<String, Set<String>> kafkaProtocols() {
         return acceptors.stream()
                 .map(Acceptor::entrance)
