@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +45,7 @@ final class ClientConnection implements HttpRequest.Peer {
     // Guarded by this.
     private Closeable socket;
     private @Nullable Thread worker;
+    private @Nullable Delivery delivery;
     private Deadline deadline = Deadline.in(HttpLimits.HEAD_TIME);
     private int queuedSteps;
     private boolean isLoggedIn;
@@ -174,8 +176,14 @@ final class ClientConnection implements HttpRequest.Peer {
         });
     }
 
+    @Override
+    public synchronized Delivery delivery() {
+        return Objects.requireNonNull(delivery, "no request is in progress");
+    }
+
     /** Marks the current thread as handling a request, which suspends the connection's deadline until {@link #answered}. */
-    synchronized void answering() {
+    synchronized void answering(Delivery response) {
+        delivery = response;
         worker = Thread.currentThread();
         user = "";
     }
@@ -183,6 +191,7 @@ final class ClientConnection implements HttpRequest.Peer {
     /** Restarts the deadline for the next request. A client that was told to close gets a short grace period. */
     synchronized void answered(boolean stays) {
         worker = null;
+        delivery = null;
         mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? port.keepAlive() : HttpLimits.HEAD_TIME);
     }
 

@@ -18,7 +18,7 @@ public interface Delivery {
     boolean isCallerGone();
 
     /**
-     * Counts a response against the port's memory before it is built, until it has been sent. Call it at most once.
+     * Counts a response against the port's memory before it is built, until it has been sent. A later call raises the amount.
      *
      * @return false if there is no room
      */
@@ -28,5 +28,8 @@ public interface Delivery {
      * Sets an action that runs on the request's thread if the route's response is not written to the socket in full. It may block. A
      * response that was written can still be lost in the network.
      */
-    void ifNotSent(Runnable undo);
+    void ifNotSent(Runnable action);
+
+    /** Runs that action now, for a route that responds with an error after all. It runs at most once. */
+    void undo();
 }

@@ -17,7 +17,7 @@ import org.eclipse.jetty.util.Callback;
  * <p>Thread-safe.
  */
 final class DisconnectWatch implements Callback {
-    /** Shared, because every request ends its watch. */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // never thrown, and every request needs it
     private static final Throwable ENDED = new QuietException.Exception("the request is no longer waiting");
 
     private final ClientEndPoint socket;

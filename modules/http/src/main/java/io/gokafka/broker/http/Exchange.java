@@ -85,8 +85,8 @@ final class Exchange {
 
     /** Sends the {@code ready} response, or else the handler's. Blocks. */
     void serve(Optional<HttpAnswer> ready, HttpHandler handler, UserShares answers) {
-        client.answering();
         PendingResponse pending = new PendingResponse(client, answers);
+        client.answering(pending);
         boolean isSent = false;
         try {
             deliver(ready.isPresent() ? ready.get() : answer(handler, pending), pending);
@@ -123,16 +123,16 @@ final class Exchange {
         } finally {
             pending.release();
             if (!isDelivered) {
-                pending.notSent();
+                pending.undo();
             }
         }
     }
 
     private HttpAnswer answer(HttpHandler handler, PendingResponse pending) throws InterruptedException {
         try {
-            return handler.answer(request, pending);
+            return handler.answer(request);
         } catch (RuntimeException e) {
-            pending.notSent();
+            pending.undo();
             return failure(e);
         } finally {
             body.release();

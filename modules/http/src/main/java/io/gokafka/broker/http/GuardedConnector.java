@@ -19,8 +19,8 @@ import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.IO;
 
 /** Registers each accepted connection with the port's {@link PortGuard}, and closes connections that time out. */
 final class GuardedConnector extends ServerConnector {
@@ -33,7 +33,8 @@ final class GuardedConnector extends ServerConnector {
     private final AtomicInteger loggedIn = new AtomicInteger();
     private volatile boolean isDraining;
 
-    GuardedConnector(Server server, PortLimits limits, HttpProfile profile, Security security, ConnectionFactory... protocols) {
+    GuardedConnector(
+            Server server, PortLimits limits, HttpProfile profile, Security security, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
         this.limits = limits;
         this.profile = profile;

@@ -30,9 +30,4 @@ public interface HttpHandler {
      * HttpRequest.Peer#compute}.
      */
     HttpAnswer answer(HttpRequest request) throws InterruptedException;
-
-    /** What the server calls. A handler overrides it if it must know whether its responses arrive. */
-    default HttpAnswer answer(HttpRequest request, Delivery delivery) throws InterruptedException {
-        return answer(request);
-    }
 }

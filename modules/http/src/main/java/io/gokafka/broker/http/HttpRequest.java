@@ -55,6 +55,9 @@ public record HttpRequest(
          * exception.
          */
         <T> T compute(Supplier<T> work);
+
+        /** The delivery of the current response. Not available in {@link HttpHandler#answerAtOnce}. */
+        Delivery delivery();
     }
 
     /** Whether the method is GET or HEAD. */

@@ -58,15 +58,21 @@ final class JettyServer implements HttpServer {
     static HttpServer listen(HostPort address, HttpHandler handler, Security security) {
         ServerSocketChannel socket = bind(address, handler.setting());
         HttpProfile profile = handler.profile();
-        Server server = new Server(threads(NETWORK_THREADS + profile.workerThreads()), new ScheduledExecutorScheduler("http-timer", true), buffers());
+        Server server = new Server(
+                threads(NETWORK_THREADS + profile.workerThreads()),
+                new ScheduledExecutorScheduler("http-timer", true),
+                buffers());
         Dispatcher dispatcher = new Dispatcher(handler);
         server.setHandler(dispatcher);
         server.setErrorHandler(new JettyErrorHandler(handler));
-        GuardedConnector connector =
-                new GuardedConnector(server, HttpLimits.ofPort(handler.setting(), profile), profile, security, protocols(security));
+        GuardedConnector connector = new GuardedConnector(
+                server, HttpLimits.ofPort(handler.setting(), profile), profile, security, protocols(security));
         server.addConnector(connector);
         JettyServer started = new JettyServer(
-                server, connector, dispatcher, new HostPort(address.host(), socket.socket().getLocalPort()));
+                server,
+                connector,
+                dispatcher,
+                new HostPort(address.host(), socket.socket().getLocalPort()));
         try {
             connector.open(socket);
             server.start();

@@ -10,7 +10,7 @@ final class PendingResponse implements Delivery {
     private Optional<UserShares.Share> share = Optional.empty();
     private long reserved;
     private @Nullable DisconnectWatch watch;
-    private Runnable undo = () -> {};
+    private Runnable onNotSent = () -> {};
 
     PendingResponse(ClientConnection client, UserShares memory) {
         this.client = client;
@@ -41,7 +41,7 @@ final class PendingResponse implements Delivery {
 
     @Override
     public void ifNotSent(Runnable action) {
-        undo = action;
+        onNotSent = action;
     }
 
     void release() {
@@ -50,9 +50,10 @@ final class PendingResponse implements Delivery {
         reserved = 0;
     }
 
-    void notSent() {
-        Runnable once = undo;
-        undo = () -> {};
+    @Override
+    public void undo() {
+        Runnable once = onNotSent;
+        onNotSent = () -> {};
         once.run();
     }
 }

@@ -183,7 +183,9 @@ class HttpServerTest {
 
     @Test
     void silentConnectionsMakeRoomForACheckOfHealth() throws IOException {
-        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).strangers() + 50; i++) {
+        for (int i = 0;
+                i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).strangers() + 50;
+                i++) {
             sockets.add(RawHttp.connect(address));
         }
         assertAlive();
@@ -198,7 +200,9 @@ class HttpServerTest {
             asked.release();
             mayAnswer.acquireUninterruptibly();
         };
-        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).connections(); i++) {
+        for (int i = 0;
+                i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).connections();
+                i++) {
             open().getOutputStream().write(RawHttp.request("GET /echo").getBytes(StandardCharsets.US_ASCII));
             asked.acquireUninterruptibly();
         }
@@ -221,7 +225,9 @@ class HttpServerTest {
 
     @Test
     void connectionsThatStayOpenAfterTheirAnswerKeepNoProbeOut() throws IOException {
-        for (int i = 0; i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).strangers() + 50; i++) {
+        for (int i = 0;
+                i < HttpLimits.ofPort(HttpLimits.SETTING, HttpProfile.TOOLS).strangers() + 50;
+                i++) {
             assertTrue(RawHttp.ask(open(), RawHttp.request("POST /health/live")).startsWith("HTTP/1.1 405"));
         }
         assertAlive();

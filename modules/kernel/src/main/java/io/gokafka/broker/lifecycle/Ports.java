@@ -55,7 +55,8 @@ record Ports(BrokerConfig config, LoadedPlugins plugins, BrokerSecurity security
         transports.forEach(transport -> transport.offerForeignConnectionsTo(
                 connection -> transports.stream().anyMatch(other -> other.adopt(connection))));
         HostPort httpAdvertised = config.listeners().httpAdvertised(http.boundAddress());
-        features.ports().forEach(port -> endpoints.put(port.name(), bind(port, guarded, httpAdvertised.host(), transports)));
+        features.ports()
+                .forEach(port -> endpoints.put(port.name(), bind(port, guarded, httpAdvertised.host(), transports)));
         if (!security.ports().isRequired()) {
             open.add(BrokerInfo.HTTP, http.boundAddress());
             open.add(BrokerInfo.RAFT, config.listeners().raft());

@@ -10,7 +10,6 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.FindHiddenReaders;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
@@ -25,12 +24,12 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.SchemaCache;
 import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.feature.contract.TieringReport;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.BrowserSessions;
 import io.gokafka.broker.feature.management.console.CheckConsoleSession;
-import io.gokafka.broker.feature.management.console.SchemaCache;
 import io.gokafka.broker.feature.management.console.Site;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.feature.management.incident.PauseWatch;
@@ -189,8 +188,7 @@ public final class ManagementFeature implements BrokerFeature {
                     context.metrics(),
                     new IncidentMetrics(
                             incidents, pauses, groups, kernel.directory().otherClusters()));
-            SchemaCache schemas =
-                    new SchemaCache(context.find(SchemaFormats.class).orElseThrow());
+            SchemaCache schemas = SchemaCache.of(context);
             Backend backend = backend(kernel, collector, clock, concerns, schemas);
             router.addBlocking(
                     CheckConsoleSession.KIND, (request, _) -> backend.sessions().respond(request));

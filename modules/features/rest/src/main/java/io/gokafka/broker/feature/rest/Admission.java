@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.rest;
 
 import io.gokafka.api.access.Security;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.KnownHosts;
@@ -15,6 +17,12 @@ record Admission(Security security, KnownHosts hosts) {
     RequestContext admit(HttpRequest request) throws InterruptedException {
         if (!request.isGet()) {
             rejectWebPages(request);
+        }
+        if (security.tls().isPresent()
+                && request.peer().tls().isEmpty()
+                && request.headers().containsKey("authorization")) {
+            throw new RequestException(
+                    ErrorCode.UNAUTHENTICATED, "passwords and tokens are accepted only over TLS; use https://");
         }
         RequestContext client = new HttpLogin(security).client(request);
         if (HttpLogin.isAnonymous(client) && !hosts.admits(request)) {

@@ -22,7 +22,7 @@ final class Fields {
         this.prefix = prefix;
     }
 
-    /** Checks the names. The {@code prefix} locates the object in messages, such as {@code "settle[2]."}. */
+    /** Checks the names. The {@code prefix} locates the object in messages, such as {@code "settlements[2]."}. */
     static Fields of(Map<?, ?> values, String prefix, String... known) {
         List<String> names = List.of(known);
         for (Object name : values.keySet()) {
@@ -44,6 +44,10 @@ final class Fields {
 
     String requiredText(String name) {
         return text(name).orElseThrow(() -> missing(name));
+    }
+
+    boolean flag(String name) {
+        return typed(values.get(name), Boolean.class, name, "true or false").orElse(false);
     }
 
     Optional<Long> number(String name, long min, long max) {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.broker.http.Delivery;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.JsonBody;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,10 @@ record RestCall(HttpRequest http, String name, RequestContext client, Requests b
         } finally {
             response.cancel(true);
         }
+    }
+
+    Delivery delivery() {
+        return http.peer().delivery();
     }
 
     /** Waits for the body, of up to 2 MiB. Call this or {@link #fields} once. */

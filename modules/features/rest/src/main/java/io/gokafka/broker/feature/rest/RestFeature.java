@@ -7,7 +7,9 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.FeatureState;
+import io.gokafka.broker.feature.contract.SchemaCache;
 import io.gokafka.broker.http.HttpPort;
+import io.gokafka.broker.http.HttpProfile;
 import io.gokafka.broker.http.KnownHosts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,13 +47,19 @@ public final class RestFeature implements BrokerFeature {
                             BrokerInfo.REST,
                             address,
                             (requests, security) -> new RestHandler(
-                                    requests, new Admission(security, KnownHosts.of(settings, address)), installed)))
+                                    requests,
+                                    new Admission(security, KnownHosts.of(settings, address)),
+                                    HttpProfile.applications(RestKeys.maxConnections(settings)),
+                                    installed),
+                            true))
                     .toList();
         }
 
         @Override
         public void install(FeatureContext context) {
             Routes routes = new Routes();
+            new JobRoutes(SchemaCache.of(context)).addTo(routes);
+            OpenApi.addTo(routes);
 
             installed.complete(routes);
         }

@@ -7,6 +7,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpHandler;
 import io.gokafka.broker.http.HttpLogin;
+import io.gokafka.broker.http.HttpProfile;
 import io.gokafka.broker.http.HttpRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,8 @@ import java.util.concurrent.CompletableFuture;
  * @param broker checks permissions and applies quotas
  * @param routes completes when the feature is installed
  */
-record RestHandler(Requests broker, Admission admission, CompletableFuture<Routes> routes) implements HttpHandler {
+record RestHandler(Requests broker, Admission admission, HttpProfile profile, CompletableFuture<Routes> routes)
+        implements HttpHandler {
     @Override
     public String setting() {
         return RestKeys.ADDRESS.name();
@@ -41,9 +43,14 @@ record RestHandler(Requests broker, Admission admission, CompletableFuture<Route
             }
             return match.route().respond(new RestCall(request, match.name(), client, broker));
         } catch (RequestException e) {
-            return HttpLogin.withChallenge(RestError.of(e.failure()).toAnswer(), request);
+            return fail(request, RestError.of(e.failure()));
         } catch (RestError e) {
-            return HttpLogin.withChallenge(e.toAnswer(), request);
+            return fail(request, e);
         }
+    }
+
+    private static HttpAnswer fail(HttpRequest request, RestError error) {
+        request.peer().delivery().undo();
+        return HttpLogin.withChallenge(error.toAnswer(), request);
     }
 }

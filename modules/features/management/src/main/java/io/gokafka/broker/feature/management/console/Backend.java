@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.console;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.access.Security;
 import io.gokafka.api.request.Requests;
+import io.gokafka.broker.feature.contract.SchemaCache;
 import io.gokafka.broker.feature.management.stats.ClientConcerns;
 import io.gokafka.broker.feature.management.stats.StatsCollector;
 import io.gokafka.broker.metadata.ClusterImage;

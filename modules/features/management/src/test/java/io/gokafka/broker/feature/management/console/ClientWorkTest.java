@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Session;
+import io.gokafka.broker.http.Delivery;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.search.AnyCase;
 import java.security.NoSuchAlgorithmException;
@@ -33,6 +34,11 @@ class ClientWorkTest {
         @Override
         public <T> T compute(Supplier<T> work) {
             return work.get();
+        }
+
+        @Override
+        public Delivery delivery() {
+            throw new UnsupportedOperationException();
         }
     }
 

@@ -1,4 +1,4 @@
-package io.gokafka.broker.feature.management.console;
+package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaDependency;
@@ -6,12 +6,13 @@ import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.broker.extension.FeatureContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The console's most recently used parsed schemas. An ID never changes its meaning. Thread-safe. */
+/** The most recently used parsed schemas, which the console and the REST API share. An ID never changes its meaning. Thread-safe. */
 public final class SchemaCache {
     private static final int MAX_SCHEMAS = 256;
     private static final long MAX_CHARACTERS = 4 << 20;
@@ -22,9 +23,14 @@ public final class SchemaCache {
     private final LinkedHashMap<Integer, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
-    /** The formats are loaded when the first schema is parsed. */
-    public SchemaCache(SchemaFormats formats) {
+    private SchemaCache(SchemaFormats formats) {
         this.formats = formats;
+    }
+
+    /** The broker's cache. The formats are loaded when the first schema is parsed. */
+    public static SchemaCache of(FeatureContext context) {
+        SchemaFormats formats = context.find(SchemaFormats.class).orElseThrow();
+        return context.shared(SchemaCache.class, () -> new SchemaCache(formats));
     }
 
     /**
@@ -32,7 +38,7 @@ public final class SchemaCache {
      *
      * @throws SchemaException if the format is not installed or rejects the schema
      */
-    ParsedSchema parse(int id, SchemaDefinition definition, List<SchemaDependency> dependencies) {
+    public ParsedSchema parse(int id, SchemaDefinition definition, List<SchemaDependency> dependencies) {
         Entry entry = cached(id);
         if (entry != null) {
             return entry.schema();
@@ -52,7 +58,7 @@ public final class SchemaCache {
     }
 
     /** The names of the installed formats. Throws {@link SchemaException} when a plugin is broken. */
-    List<String> formatNames() {
+    public List<String> formatNames() {
         return formats.names();
     }
 
