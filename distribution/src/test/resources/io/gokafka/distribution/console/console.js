@@ -221,7 +221,7 @@ const scenarios = {
 
   async queue(name) {
     await open('Queues', name);
-    await see('no workers');
+    await see('no jobs in flight');
     await see('Offset rejected by client.');
     await use('checkbox', `${name}-0@1`);
     await inspect('queue');

@@ -74,7 +74,7 @@ public final class QueueViews {
         if (queue.partitions().size() > 1) {
             wideRow(table, queue.sums(queue.partitions()), "(all)", "");
         }
-        return "Queue:        " + TerminalText.printable(queue.group().name()) + "\nWorkers:      "
+        return "Queue:        " + TerminalText.printable(queue.group().name()) + "\nMembers:      "
                 + queue.group().members().size() + KeyWaitViews.heading(queue) + deadLetters(queue) + table.render()
                 + KeyWaitViews.lines(queue)
                 + losses(List.of(queue.sums(queue.partitions())));
@@ -82,7 +82,7 @@ public final class QueueViews {
 
     /** For {@code queues list}. */
     public static Table list(List<Queue> queues) {
-        Table table = wideTable("QUEUE", "TOPICS", "WORKERS");
+        Table table = wideTable("QUEUE", "TOPICS", "MEMBERS");
         queues.forEach(queue -> wideRow(
                 table,
                 queue.sums(queue.partitions()),

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 @Declaration(summary = "list work queues with their job counts", examples = "gokafka queues list", details = """
-                Lists all share groups with their topics, workers and [job
-                counts](docs/reference/metrics.md#queues).
+                Lists all share groups with their topics, members and [job
+                counts](docs/reference/metrics.md#queues). Only workers with a session, such as Kafka's clients, are members.
+                `queues work` and workers that receive jobs over HTTP or gRPC are not, but their jobs count as in flight.
                 """)
 public final class QueuesListCommand extends ClientCommand {
     @Override

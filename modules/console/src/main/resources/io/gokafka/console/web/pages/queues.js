@@ -1,4 +1,4 @@
-// The list of share groups, and one share group with its partitions, workers and settings.
+// The list of share groups, and one share group with its partitions, members and settings.
 import { html, useContext, Session } from '../lib.js';
 import { call, path, useApi } from '../api.js';
 import { recordLink } from '../address.js';
@@ -50,11 +50,11 @@ export function Queue({ name }) {
     <${Title} text="Queue ${name}">${state.data && html`
       <${SetOrder} name=${name} orderedByKey=${state.data.orderedByKey} />
       <${Change} label="Delete" title="Delete share group ${name}" danger action=${remove}>
-        <p>This deletes the group's progress but keeps its topics. The group must have no active workers.</p>
+        <p>This deletes the group's progress but keeps its topics. Stop its workers first.</p>
       <//>`}
     <//>
     <${Loaded} state=${state}>${({ members, figures, deadLetterTopic, orderedByKey, blocked, longestLines }) => html`
-      <p><${Badge} kind=${members > 0 ? '' : figures.waiting > 0 ? 'warn' : 'plain'}>${members > 0 ? plural(members, 'worker') : 'no workers'}<//> <${Badge} kind="plain">${orderedByKey ? 'ordered by key' : 'unordered'}<//></p>
+      <p><${Activity} members=${members} figures=${figures} /> <${Badge} kind="plain">${orderedByKey ? 'ordered by key' : 'unordered'}<//></p>
       <${Figures} all=${FIGURES.map(([label, value]) => [label, value(figures)]).concat(orderedByKey ? [['Blocked', count(blocked)]] : [])} />
       ${figures.deadPending > 0 && html`<p class="notice warn">${plural(figures.deadPending, 'dead record')} not yet written to the dead-letter topic.</p>`}
       ${figures.dropped > 0 && html`
@@ -65,9 +65,17 @@ export function Queue({ name }) {
       ${longestLines?.length > 0 && html`<${LongestLines} lines=${longestLines} />`}
       ${deadLetterTopic && html`<${DeadLetters} key=${name} name=${name} orderedByKey=${orderedByKey} />`}
       <${Partitions} at=${at} orderedByKey=${orderedByKey} />
-      <${Workers} name=${name} />
+      <${Members} name=${name} />
       <${Settings} at=${at} />`}
     <//>`;
+}
+
+// Workers without a session are not members, and show only in the jobs that they hold.
+function Activity({ members, figures }) {
+  if (members > 0) return html`<${Badge} kind="">${plural(members, 'member')}<//>`;
+  if (figures.inFlight > 0) return html`<${Badge} kind="">${plural(figures.inFlight, 'job')} in flight<//>`;
+  if (figures.inFlight !== 0) return null;
+  return html`<${Badge} kind=${figures.waiting > 0 ? 'warn' : 'plain'}>no jobs in flight<//>`;
 }
 
 const Partitions = ({ at, orderedByKey }) => html`
@@ -80,9 +88,9 @@ const Partitions = ({ at, orderedByKey }) => html`
     ]} />
   <//>`;
 
-const Workers = ({ name }) => html`
-  <${Section} title="Workers">
-    <${List} label="Workers" from=${path`groups/${name}/members`} id=${member => member.id} empty="No active workers." columns=${[
+const Members = ({ name }) => html`
+  <${Section} title="Members">
+    <${List} label="Members" from=${path`groups/${name}/members`} id=${member => member.id} empty="No members. Workers that use 'gokafka queues work', HTTP or ReceiveJobs have no session, so they are not listed." columns=${[
       ['Member ID', member => visible(member.id)],
       ['Client ID', member => visible(member.clientId), 'wide'],
       ['Address', member => member.address, 'wide'],
