@@ -41,7 +41,7 @@ class ExportRightsIT {
             cluster.brokers.run("topics", "create", topic);
             cluster.brokers.run("produce", topic, "one");
             cluster.brokers.run("consume", topic, "--group", name + "-group");
-            cluster.brokers.run("consume", topic, "--queue", name + "-queue");
+            cluster.brokers.run("consume", topic, "--queue", name + "-queue", "--ack", "accept");
         }
 
         String ownerName = cluster.user(name);

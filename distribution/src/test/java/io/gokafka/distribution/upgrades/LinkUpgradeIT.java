@@ -51,7 +51,9 @@ final class LinkUpgradeIT {
                     Kafka.TIMEOUT,
                     () -> !standby.run("groups", "list").contains("billing"));
             links.run("promote", "main", "--topics", "*");
-            assertEquals("\"two\"\n\"three\"\n", standby.run("consume", "orders", "--queue", "mailer", "--decode"));
+            assertEquals(
+                    "\"two\"\n\"three\"\n",
+                    standby.run("consume", "orders", "--queue", "mailer", "--ack", "accept", "--decode"));
         }
     }
 
@@ -64,7 +66,9 @@ final class LinkUpgradeIT {
             links.run("create", "main", "--from", KafkaCluster.bootstrap(primary));
             links.run("promote", "main", "--topics", "*");
 
-            assertEquals("\"two\"\n\"three\"\n", standby.run("consume", "orders", "--queue", "mailer", "--decode"));
+            assertEquals(
+                    "\"two\"\n\"three\"\n",
+                    standby.run("consume", "orders", "--queue", "mailer", "--ack", "accept", "--decode"));
         }
     }
 
@@ -95,7 +99,7 @@ final class LinkUpgradeIT {
         primary.run("topics", "create", "orders", "--partitions", "1");
         primary.run("schemas", "register", "orders-value", schema.toString());
         primary.run("produce", "orders", "\"one\"", "--value-schema", "latest");
-        primary.run("consume", "orders", "--queue", "mailer");
+        primary.run("consume", "orders", "--queue", "mailer", "--ack", "accept");
         primary.run("produce", "orders", "\"two\"", "--value-schema", "latest");
         primary.run("consume", "orders", "--group", "billing");
         primary.run("produce", "orders", "\"three\"", "--value-schema", "latest");

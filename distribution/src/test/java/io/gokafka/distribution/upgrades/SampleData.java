@@ -404,7 +404,9 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         @Override
         public void resume() throws Exception {
             assertEquals(
-                    "waiting\n", cluster.run("consume", "--topic", topic, "--queue", topic, "--max-messages", "1"));
+                    "waiting\n",
+                    cluster.run(
+                            "consume", "--topic", topic, "--queue", topic, "--ack", "accept", "--max-messages", "1"));
         }
     }
 }

@@ -5,8 +5,6 @@ import io.gokafka.cli.command.shared.PluginConnector;
 import io.gokafka.cli.io.Arguments;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -19,8 +17,7 @@ public final class Main {
 
     /** Runs a command, and exits with its code. */
     public static void main(String[] args) {
-        // System.out would hide a broken pipe or a full disk.
-        Terminal terminal = terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err);
+        Terminal terminal = terminal(System.in, Output.ofProcess(), System.err);
         System.exit(run(() -> Arguments.checked(args), terminal, new PluginConnector(terminal)));
     }
 
@@ -30,7 +27,7 @@ public final class Main {
      * @return the exit code
      */
     public static int run(String[] args, InputStream in, OutputStream out, PrintStream err) {
-        Terminal terminal = terminal(in, out, err);
+        Terminal terminal = terminal(in, new Output(out), err);
         return run(() -> List.of(args), terminal, new PluginConnector(terminal));
     }
 
@@ -39,12 +36,12 @@ public final class Main {
         return new CommandLine(terminal, connector).run(words).code();
     }
 
-    private static Terminal terminal(InputStream in, OutputStream out, PrintStream err) {
+    private static Terminal terminal(InputStream in, Output out, PrintStream err) {
         Terminal.Source source = in.equals(System.in) ? Terminal.Source.ofProcess() : Terminal.Source.DATA;
         return new Terminal(
                 in,
                 source,
-                new Output(out),
+                out,
                 err,
                 System.getenv(),
                 source == Terminal.Source.KEYBOARD && Terminal.outputIsTerminal() && Terminal.errorIsTerminal());

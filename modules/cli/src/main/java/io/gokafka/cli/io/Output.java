@@ -2,9 +2,12 @@ package io.gokafka.cli.io;
 
 import io.gokafka.cli.error.CliException;
 import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /**
  * Buffered standard output, with text in UTF-8. Unlike {@link java.io.PrintStream}, it does not swallow errors, because a command must not
@@ -16,11 +19,27 @@ public final class Output {
     private static final int BUFFER_BYTES = 128 << 10;
 
     private final OutputStream out;
+    private final BooleanSupplier isPipe;
     private boolean hasLostReader;
 
-    /** Wraps an unbuffered stream. */
+    /** Wraps an unbuffered stream that is not a pipe. */
     public Output(OutputStream out) {
+        this(out, () -> false);
+    }
+
+    private Output(OutputStream out, BooleanSupplier isPipe) {
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);
+        this.isPipe = isPipe;
+    }
+
+    /** This process's standard output. {@code System.out} would hide a broken pipe or a full disk. */
+    public static Output ofProcess() {
+        return new Output(new FileOutputStream(FileDescriptor.out), StandardStreams::isOutputPipe);
+    }
+
+    /** Whether another program may be reading the output, in which case a successful write does not mean that it was processed. */
+    public boolean isPipe() {
+        return isPipe.getAsBoolean();
     }
 
     /** Writes bytes unchanged. */

@@ -15,6 +15,11 @@ final class StandardStreams {
     private static final List<String> BROKEN_PIPE_MESSAGES =
             List.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
 
+    // The file types of stat(2).
+    private static final int S_IFMT = 0xF000;
+    private static final int S_IFIFO = 0x1000;
+    private static final int S_IFSOCK = 0xC000;
+
     private StandardStreams() {}
 
     /** Without the launcher's list, as on Windows, Java knows only whether input and output are both a terminal. */
@@ -34,6 +39,16 @@ final class StandardStreams {
             return Files.isSameFile(Path.of("/dev/fd/0"), Path.of("/dev/null"));
         } catch (IOException _) {
             return false; // Windows has neither file, so the input may have data
+        }
+    }
+
+    /** Whether standard output is a pipe, or a socket, which ksh and Node.js use instead. */
+    static boolean isOutputPipe() {
+        try {
+            int type = (int) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode") & S_IFMT;
+            return type == S_IFIFO || type == S_IFSOCK;
+        } catch (IOException | UnsupportedOperationException _) {
+            return !isTerminal(1); // on Windows, Java cannot tell a pipe from a file
         }
     }
 

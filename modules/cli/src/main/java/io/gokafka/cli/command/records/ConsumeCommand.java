@@ -49,7 +49,9 @@ import org.jspecify.annotations.Nullable;
                 - With `--queue`, `--from` (default `beginning`, or the group's own `share.auto.offset.reset`) applies
                   to partitions that the group has not consumed yet, provided it has no members. Without `--follow`,
                   [the worker](docs/guides/queues.md) stops when no records are waiting or in flight, or after 10 s
-                  without a record. Releasing a record uses up one of its delivery attempts.
+                  without a record. Releasing a record uses up one of its delivery attempts. Into a pipe, `--ack` is
+                  required, because a record is acknowledged before the reader has processed it. To process jobs with
+                  a script, use [`queues work`](#queues-work).
                 - By default, the command skips aborted [transactions](docs/guides/transactions.md). If one stays open
                   for 2 s, it stops there with a warning, and JSON output without a group exits with 1.
                 - `--offsets` replaces the partition and `--from`.
@@ -155,6 +157,7 @@ public final class ConsumeCommand extends ClientCommand {
                 .map(text -> TimeRange.of(start, PositionFlags.parse(invocation, "--until", text), assumesOrder));
         checkTogether(start);
         checkQueue(target, start);
+        queue.checkOutput(invocation.out());
         LazyClient late = new LazyClient(connection, invocation, Duration.ofSeconds(30));
         Optional<RecordDecoder> decoder = decoding.decoder(late::codec);
         Predicate<Record> wanted = filter.wanted(group != null, decoder, invocation.err());

@@ -25,7 +25,14 @@ import java.util.concurrent.CompletableFuture;
  * lose them. Not thread-safe.
  */
 final class QueueLoop {
-    private static final int BATCH = 500;
+    private static final int MAX_BATCH = 500;
+
+    /** A slow reader gets only as many records at a time as it takes in this time, which leaves the rest to other workers. */
+    private static final Duration BATCH_TIME = Duration.ofMillis(250);
+
+    /** Well below the shortest lock. */
+    private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofMillis(200);
+
     private static final Duration WAIT = Duration.ofMillis(500);
 
     /** This worker may never get some waiting records: they may be backing off, blocked by their key or held by other members. */
@@ -37,6 +44,7 @@ final class QueueLoop {
     private final QueueOptions options;
     private final String topic;
     private volatile boolean isStopped;
+    private int batch = 1;
 
     QueueLoop(Invocation invocation, GokafkaClient client, RecordSink sink, QueueOptions options, String topic) {
         this.invocation = invocation;
@@ -53,7 +61,7 @@ final class QueueLoop {
             invocation.stop().onStop(() -> stop(worker), Duration.ofSeconds(10));
             Deadline idle = Deadline.in(MAX_IDLE);
             while (!isStopped && !sink.isFull()) {
-                List<Delivery> deliveries = worker.receive((int) Math.min(BATCH, sink.room()), WAIT);
+                List<Delivery> deliveries = worker.receive((int) Math.min(batch, sink.room()), WAIT);
                 if (!deliveries.isEmpty()) {
                     hand(deliveries);
                     idle = Deadline.in(MAX_IDLE);
@@ -104,8 +112,7 @@ final class QueueLoop {
     }
 
     private void hand(List<Delivery> deliveries) {
-        deliveries.forEach(delivery -> sink.write(delivery.record()));
-        sink.flush();
+        print(deliveries);
         List<CompletableFuture<Receipt>> receipts =
                 deliveries.stream().map(this::acknowledge).toList();
         List<Receipt> doubtful = receipts.stream()
@@ -118,6 +125,37 @@ final class QueueLoop {
                     .println("gokafka: " + Amounts.plural(doubtful.size(), "record")
                             + " may be redelivered because the acknowledgment was not confirmed: "
                             + doubtful.getFirst());
+        }
+    }
+
+    private void print(List<Delivery> deliveries) {
+        long start = System.nanoTime();
+        Thread renewing = Thread.startVirtualThread(() -> renew(deliveries));
+        try {
+            deliveries.forEach(delivery -> sink.write(delivery.record()));
+            sink.flush();
+        } finally {
+            renewing.interrupt();
+        }
+        long fitting = deliveries.size() * BATCH_TIME.toNanos() / Math.max(1, System.nanoTime() - start);
+        batch = Math.clamp(fitting, 1, Math.min(MAX_BATCH, 4 * batch));
+    }
+
+    /** A write to a full pipe blocks for as long as its reader likes. */
+    private static void renew(List<Delivery> deliveries) {
+        try {
+            while (true) {
+                Duration left = deliveries.stream()
+                        .map(Delivery::lockLeft)
+                        .min(Duration::compareTo)
+                        .orElseThrow();
+                Thread.sleep(Math.max(left.toMillis() / 3, MIN_RENEWAL_INTERVAL.toMillis()));
+                deliveries.forEach(delivery -> {
+                    var _ = delivery.renew(); // a lost lock is reported when the record is acknowledged
+                });
+            }
+        } catch (InterruptedException _) {
+            // They are printed.
         }
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.records;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.io.Output;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ final class QueueOptions {
             names = "--ack",
             order = 21,
             placeholder = "accept|release|reject",
-            description = "With --queue, accept records, release them for redelivery, or reject them (default accept)")
+            description =
+                    "With --queue, accept records, release them for redelivery, or reject them (default accept; required if the output is a pipe)")
     private @Nullable Verdict verdict;
 
     boolean isSet() {
@@ -46,6 +48,16 @@ final class QueueOptions {
         }
         if (queue != null && queue.isEmpty()) {
             throw CliException.usage("--queue must not be empty; specify the share group");
+        }
+    }
+
+    /** A pipe takes many jobs before its reader has done the first, and they are lost if the reader crashes. */
+    void checkOutput(Output out) {
+        if (queue != null && verdict == null && out.isPipe()) {
+            throw CliException.usage(
+                    "--queue accepts each job as soon as it is printed, so jobs are lost if the program that reads the pipe fails."
+                            + " To run a command for each job and retry failures, use 'gokafka queues work " + queue
+                            + " -- COMMAND'. To accept them anyway, add --ack accept");
         }
     }
 
