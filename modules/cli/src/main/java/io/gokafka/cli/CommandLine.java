@@ -73,7 +73,8 @@ final class CommandLine {
             terminal.out().text(Help.of(spec));
             return ExitCode.OK;
         }
-        return run(command, new Plain(spec.usage(), plain));
+        int verbatim = words.contains("--") ? words.size() - words.indexOf("--") - 1 : 0;
+        return run(command, new Plain(spec.usage(), plain, verbatim));
     }
 
     private ExitCode run(Command command, Plain plain) throws Exception {

@@ -13,6 +13,7 @@ public final class Plain {
     private final String usage;
     private final List<String> all;
     private final Deque<String> rest;
+    private final int verbatim;
 
     /**
      * Wraps the arguments.
@@ -20,6 +21,12 @@ public final class Plain {
      * @param usage the command's usage line, for error messages
      */
     public Plain(String usage, Collection<String> arguments) {
+        this(usage, arguments, 0);
+    }
+
+    /** Wraps the arguments, of which the last {@code verbatim} came after {@code --}. */
+    public Plain(String usage, Collection<String> arguments, int verbatim) {
+        this.verbatim = verbatim;
         this.usage = usage;
         all = List.copyOf(arguments);
         rest = new ArrayDeque<>(arguments);
@@ -54,6 +61,17 @@ public final class Plain {
         String argument = required(name);
         end();
         return argument;
+    }
+
+    /** Consumes the remaining arguments as another program's command line. They must follow {@code --}, or its flags would be taken for ours. */
+    public List<String> commandLine() {
+        if (rest.isEmpty() || rest.size() > verbatim) {
+            throw CliException.usage(
+                    (rest.isEmpty() ? "COMMAND is missing" : "put -- before the command") + "; usage: " + usage);
+        }
+        List<String> words = List.copyOf(rest);
+        rest.clear();
+        return words;
     }
 
     /** Fails if any arguments remain. */

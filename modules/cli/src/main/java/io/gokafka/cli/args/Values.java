@@ -19,7 +19,8 @@ public final class Values {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** Flags that take a count. Zero is invalid, and must not be mistaken for the default. */
-    private static final Set<String> COUNTS = Set.of("--partitions", "--replication-factor", "--max-messages", "--max");
+    private static final Set<String> COUNTS =
+            Set.of("--partitions", "--replication-factor", "--max-messages", "--max-jobs", "--max");
 
     /** The numeric acks values of Kafka's tools. */
     private static final Map<String, String> NUMBERED = Map.of("0", "none", "1", "leader", "-1", "all");

@@ -30,8 +30,8 @@ enum FirstWord {
     QUEUES(
             Purpose.DATA,
             Chapter.QUEUES,
-            "create and monitor work queues with retries and dead-letter topics",
-            "create list describe redrive"),
+            "create, process and monitor work queues with retries and dead-letter topics",
+            "create work list describe redrive"),
     SCHEDULES(Purpose.DATA, Chapter.SCHEDULES, "list and cancel scheduled records", "list cancel"),
     TRANSACTIONS(Purpose.DATA, Chapter.TRANSACTIONS, "inspect and abort transactions", "list describe abort"),
     SCHEMAS(

@@ -1,5 +1,10 @@
 package io.gokafka.cli.io;
 
+import io.gokafka.common.time.Deadline;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +16,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Thread-safe.
  */
 public final class StopSignal {
+    /** Wrappers such as npm and timeout forward a Ctrl-C that the terminal has already delivered. */
+    private static final Duration ECHO = Duration.ofMillis(200);
+
     private final CountDownLatch finished = new CountDownLatch(1);
 
     /**
@@ -21,6 +29,34 @@ public final class StopSignal {
      */
     public void onStop(Runnable stop, Duration timeout) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopAndWait(stop, timeout), "stop"));
+    }
+
+    /**
+     * Runs an action on each further Ctrl-C, which the JVM ignores once it is shutting down. Call it from a {@linkplain #onStop stop
+     * action}. It does nothing on a JVM without {@code sun.misc.Signal}, which is used reflectively because javac always warns about it.
+     */
+    public void onNextInterrupt(Runnable action) {
+        Deadline echo = Deadline.in(ECHO);
+        Runnable unlessEcho = () -> {
+            if (echo.passed()) {
+                action.run();
+            }
+        };
+        try {
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            MethodHandle run = MethodHandles.publicLookup()
+                    .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
+                    .bindTo(unlessEcho);
+            signal.getMethod("handle", signal, handler)
+                    .invoke(
+                            null,
+                            signal.getConstructor(String.class).newInstance("INT"),
+                            MethodHandleProxies.asInterfaceInstance(
+                                    handler, MethodHandles.dropArguments(run, 0, signal)));
+        } catch (ReflectiveOperationException _) {
+            // The first signal still takes effect.
+        }
     }
 
     /** Signals that the command has finished. */
