@@ -23,13 +23,20 @@ import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.tck.consensus.Await;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class QueueCommandsTest {
     private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
@@ -179,6 +186,42 @@ final class QueueCommandsTest {
                 });
         Shell.Result result = shell.run("consume", "--topic", "jobs", "--queue", "w");
         assertEquals("job\n", result.out(), result.err());
+    }
+
+    @Test
+    @Timeout(30)
+    void consumeRenewsItsLocksWhileItsReaderIsBusy() {
+        Duration lock = Duration.ofSeconds(2);
+        CountDownLatch renewals = new CountDownLatch(2);
+        shareGroup();
+        cluster.answering(
+                        ShareGroupHeartbeat.class,
+                        _ -> new ShareGroupHeartbeat.Result(1, LOCK, Optional.of(List.of(JOBS))))
+                .answering(
+                        ShareFetch.class,
+                        _ -> new ShareFetch.Result(lock, oneRecord().partitions()))
+                .answering(ShareAcknowledge.class, request -> {
+                    renewals.countDown();
+                    return new ShareAcknowledge.Result(lock, confirmed(request).partitions());
+                });
+        OutputStream fullPipe = new OutputStream() {
+            @Override
+            public void write(int octet) {
+                Await.until("the lock has been renewed twice", () -> renewals.getCount() == 0);
+            }
+        };
+        Terminal terminal = new Terminal(
+                InputStream.nullInputStream(), Terminal.Source.NOTHING, new Output(fullPipe), System.err, Map.of());
+        assertEquals(
+                0,
+                Main.run(() -> List.of("consume", "jobs", "--queue", "w", "--max-messages", "1"), terminal, cluster));
+        List<AcknowledgeType> sent = cluster.asked(ShareAcknowledge.class).stream()
+                .flatMap(request -> request.partitions().stream())
+                .map(partition ->
+                        partition.acknowledgements().getFirst().types().getFirst())
+                .distinct()
+                .toList();
+        assertEquals(List.of(AcknowledgeType.RENEW, AcknowledgeType.ACCEPT), sent);
     }
 
     private static ShareAcknowledge.Result confirmed(ShareAcknowledge request) {
