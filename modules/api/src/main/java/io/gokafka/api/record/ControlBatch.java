@@ -34,7 +34,9 @@ public record ControlBatch(Type type, byte[] value) {
         /** The log is no longer a mirror: the mirrored producers are forgotten, and clients may write. */
         PROMOTED(103, false),
         /** The list of the partition's objects in tiered storage changes. */
-        TIERED(104, false);
+        TIERED(104, false),
+        /** Partitions were added to the topic, so requests with new idempotency keys must use the partition count in the value. */
+        KEYS_SEALED(105, false);
 
         private final short code;
         private final boolean takesOffset;

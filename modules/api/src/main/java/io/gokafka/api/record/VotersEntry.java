@@ -41,7 +41,7 @@ public final class VotersEntry {
         ControlBatch control = ControlBatch.of(batch);
         return switch (control.type()) {
             case VOTERS, LEADER_CHANGE -> Optional.of(parse(new String(control.value(), StandardCharsets.UTF_8)));
-            case ABORT, COMMIT, LOG_START, COMPACTION, SOURCE_EPOCH, PROMOTED, TIERED -> Optional.empty();
+            case ABORT, COMMIT, LOG_START, COMPACTION, SOURCE_EPOCH, PROMOTED, TIERED, KEYS_SEALED -> Optional.empty();
         };
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.EntryFilter;
+import io.gokafka.common.topic.KeyStamp;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Set;
  *   <li>the latest record of each key is kept, unless it is a tombstone below the mark's offset for tombstones;
  *   <li>a record without a key is removed, since nothing could ever replace it;
  *   <li>an empty batch is kept if it is its producer's last, and is not below the mark's offset for producers;
+ *   <li>an empty batch is kept if its idempotency key had not expired at the mark's time, so that a lagging replica learns the key;
  *   <li>a transaction marker is kept as long as any of its records is, or the mark requires it;
  *   <li>other control batches, and batches whose records cannot be read, are kept unchanged.
  * </ul>
@@ -80,7 +82,13 @@ final class CompactionRules implements EntryFilter {
             return Optional.of(batch);
         }
         RecordBatch left = batch.recordCount() == 0 ? batch : filtered(batch);
-        return left.recordCount() > 0 || producers.has(batch) ? Optional.of(left) : Optional.empty();
+        return left.recordCount() > 0 || producers.has(batch) || hasRecentKey(batch)
+                ? Optional.of(left)
+                : Optional.empty();
+    }
+
+    private boolean hasRecentKey(RecordBatch batch) {
+        return KeyStamp.isOn(batch) && batch.baseTimestamp() >= mark.time() - KeyStamp.KEPT.toMillis();
     }
 
     private RecordBatch filtered(RecordBatch batch) {

@@ -1,6 +1,7 @@
 package io.gokafka.broker.compaction;
 
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.common.topic.KeyStamp;
 import java.util.LinkedHashMap;
 
 /**
@@ -38,7 +39,9 @@ final class LastBatches {
 
     /** Records a batch that consumes offsets. Must be called in offset order. */
     void note(RecordBatch batch) {
-        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID || batch.baseOffset() < fromOffset) {
+        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID
+                || KeyStamp.isOn(batch)
+                || batch.baseOffset() < fromOffset) {
             return;
         }
         Last before = offsets.remove(batch.producerId());

@@ -155,15 +155,22 @@ public record ClusterImage(
      * @param definition its creation record, updated with the current settings and any added partitions
      * @param placements the replica assignments, indexed by partition
      * @param loweredDelay the combined effect of all reductions of its delivery delay
+     * @param earlierCounts the partition counts that it had before partitions were added, ascending. Counts that were replaced before
+     *     feature level 20 may be missing
      */
-    public record Topic(ClusterRecord.TopicCreated definition, List<Placement> placements, LoweredDelay loweredDelay) {
-        /** A topic whose delivery delay was never lowered. */
+    public record Topic(
+            ClusterRecord.TopicCreated definition,
+            List<Placement> placements,
+            LoweredDelay loweredDelay,
+            List<Integer> earlierCounts) {
+        /** A topic that has never grown, and whose delivery delay was never lowered. */
         public Topic(ClusterRecord.TopicCreated definition, List<Placement> placements) {
-            this(definition, placements, LoweredDelay.NEVER);
+            this(definition, placements, LoweredDelay.NEVER, List.of());
         }
 
         public Topic {
             placements = List.copyOf(placements);
+            earlierCounts = List.copyOf(earlierCounts);
         }
 
         /** Whether this is an internal topic. A user topic created before its name was reserved remains an ordinary topic. */

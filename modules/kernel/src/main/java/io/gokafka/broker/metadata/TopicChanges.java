@@ -27,19 +27,24 @@ final class TopicChanges {
         }
         TopicCreated definition =
                 new TopicCreated(old.name(), old.id(), old.replicationFactor(), old.configs(), voters);
-        return new Topic(definition, placements, topic.loweredDelay());
+        List<Integer> counts = new ArrayList<>(topic.earlierCounts());
+        counts.add(topic.partitionCount());
+        return new Topic(definition, placements, topic.loweredDelay(), counts);
     }
 
     static Topic configure(Topic topic, TopicConfigured change) {
         TopicCreated old = topic.definition();
         TopicCreated definition =
                 new TopicCreated(old.name(), old.id(), old.replicationFactor(), change.configs(), old.initialVoters());
-        return new Topic(definition, topic.placements(), topic.loweredDelay());
+        return new Topic(definition, topic.placements(), topic.loweredDelay(), topic.earlierCounts());
     }
 
     static Topic lowerDelay(Topic topic, ClusterRecord.DelayLowered change) {
         return new Topic(
-                topic.definition(), topic.placements(), topic.loweredDelay().then(change.delay()));
+                topic.definition(),
+                topic.placements(),
+                topic.loweredDelay().then(change.delay()),
+                topic.earlierCounts());
     }
 
     static Topic assign(Topic topic, ReplicasAssigned change) {
@@ -58,13 +63,28 @@ final class TopicChanges {
         }
         List<Placement> placements = new ArrayList<>(topic.placements());
         placements.set(partition, operation.apply(placements.get(partition)));
-        return new Topic(topic.definition(), placements, topic.loweredDelay());
+        return new Topic(topic.definition(), placements, topic.loweredDelay(), topic.earlierCounts());
+    }
+
+    /** A snapshot repeats each addition of partitions, which preserves the earlier counts. */
+    private static List<ClusterRecord> creationAndGrowth(Topic topic) {
+        TopicCreated now = topic.definition();
+        List<Integer> counts = new ArrayList<>(topic.earlierCounts());
+        counts.add(topic.partitionCount());
+        List<List<BrokerId>> voters = now.initialVoters();
+        List<ClusterRecord> records = new ArrayList<>();
+        records.add(new TopicCreated(
+                now.name(), now.id(), now.replicationFactor(), now.configs(), voters.subList(0, counts.getFirst())));
+        for (int i = 1; i < counts.size(); i++) {
+            records.add(new PartitionsAdded(
+                    now.id(), now.replicationFactor(), voters.subList(counts.get(i - 1), counts.get(i))));
+        }
+        return records;
     }
 
     /** The records that rebuild a topic in a snapshot. */
     static List<ClusterRecord> of(Topic topic) {
-        List<ClusterRecord> records = new ArrayList<>();
-        records.add(topic.definition());
+        List<ClusterRecord> records = creationAndGrowth(topic);
         if (!topic.loweredDelay().equals(LoweredDelay.NEVER)) {
             records.add(new ClusterRecord.DelayLowered(topic.id(), topic.loweredDelay()));
         }

@@ -28,6 +28,7 @@ import io.gokafka.broker.partition.write.PartitionServices;
 import io.gokafka.broker.partition.write.PartitionWriter;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.common.storage.SimpleReplicaStore;
+import io.gokafka.common.topic.KeyStamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -177,6 +178,11 @@ public final class Partition implements HostedPartition, TopicLog {
     @Override
     public boolean isTiered() {
         return config.tiering().isOn() || !tracker.tier().isEmpty();
+    }
+
+    @Override
+    public CompletableFuture<KeyStamp.Lookup> sealKeys(long id, int partitions) {
+        return writer.sealKeys(id, partitions);
     }
 
     @Override

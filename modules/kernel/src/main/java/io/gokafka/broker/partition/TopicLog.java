@@ -3,8 +3,10 @@ package io.gokafka.broker.partition;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.broker.partition.write.CopyWriter;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.topic.KeyStamp;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A feature's access to a partition of a client's topic. Records are appended by produce requests, or by a link or a restore through
@@ -16,6 +18,13 @@ public interface TopicLog extends LocalPartition {
 
     /** The producers that have an open transaction here; cheap when there are none. */
     List<DescribeProducers.Producer> openTransactions();
+
+    /**
+     * On the leader, makes the partition reject new anchor batches with fewer than {@code partitions} for good, and then looks up an
+     * idempotency key. Needs feature level 20. Fails with {@link io.gokafka.api.request.RequestException} or
+     * {@link io.gokafka.api.consensus.ConsensusException}.
+     */
+    CompletableFuture<KeyStamp.Lookup> sealKeys(long id, int partitions);
 
     /** Keeps the leader's present records from deletion and compaction. The caller closes the pin. */
     LogPin pin();

@@ -7,15 +7,20 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.common.topic.KeyStamp;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Handles produce requests on the caller's thread, so that they reach the log in the order in which they were submitted. */
 final class ProduceHandler implements Handler<Produce, Produce.Result> {
     private final TopicLookup lookup;
     private final BiConsumer<Produce, RequestContext> condition;
+    private final Supplier<FeatureLevel> level;
 
-    ProduceHandler(TopicLookup lookup, BiConsumer<Produce, RequestContext> condition) {
+    ProduceHandler(TopicLookup lookup, BiConsumer<Produce, RequestContext> condition, Supplier<FeatureLevel> level) {
+        this.level = level;
         this.lookup = lookup;
         this.condition = condition;
     }
@@ -23,6 +28,9 @@ final class ProduceHandler implements Handler<Produce, Produce.Result> {
     @Override
     public CompletableFuture<Produce.Result> handle(Produce request, RequestContext context)
             throws InterruptedException {
+        if (KeyStamp.isOn(request.batch())) {
+            level.get().require(FeatureLevel.REMOVALS, "idempotency keys");
+        }
         HostedPartition target = target(request, context);
         if (target instanceof Partition p && !p.config().checked().isEmpty()) {
             // This broker may have learned of the topic only after the client's permissions were checked.

@@ -95,7 +95,9 @@ public final class RequestHandlers {
         router.add(
                 Produce.class,
                 new ProduceHandler(
-                        lookup, (request, client) -> kernel.security().checkCondition(request, client, router)));
+                        lookup,
+                        (request, client) -> kernel.security().checkCondition(request, client, router),
+                        () -> metadata.image().level()));
         FetchHandler fetch = new FetchHandler(lookup, failures);
         ClientQuotas quotas = kernel.security().quotas();
         router.add(Fetch.class, (request, context) -> fetch.handle(quotas.limit(request, context), context));

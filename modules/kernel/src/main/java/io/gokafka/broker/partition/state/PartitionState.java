@@ -9,6 +9,7 @@ import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.tier.TierList;
+import io.gokafka.common.topic.KeyStamp;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -16,13 +17,14 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state derived from a partition's log: producers, transactions, the log start offset, and the compaction, mirroring and tiering state.
+ * The state derived from a partition's log: producers, idempotency keys, transactions, the log start offset, and the compaction, mirroring and tiering state.
  * It reflects every applied entry, committed or not. Its serialized image is the partition's snapshot.
  *
- * <p>Threading: for one thread at a time, although other threads may read the producer and transaction tables.
+ * <p>Threading: for one thread at a time, although other threads may read the producer, key and transaction tables.
  */
 final class PartitionState {
     private static final byte FIRST_VERSION = 1;
@@ -38,7 +40,12 @@ final class PartitionState {
     /** The list of tiered objects, followed by an image of version 3, 4 or 5. Only written for logs that have been tiered. */
     private static final byte TIER_VERSION = 6;
 
+    /** The {@link KeyTable}, followed by an image of version 3 to 6. Only written for logs with keys, which need feature level 20. */
+    private static final byte KEYS_VERSION = 7;
+
     private final InstantSource clock;
+    private final IntPredicate hasMemoryForKey;
+    private final KeyTable keys = new KeyTable();
     private final TransactionTable transactions = new TransactionTable();
     private final ProducerTable producers = new ProducerTable(transactions);
 
@@ -54,7 +61,17 @@ final class PartitionState {
     private TierList tier = TierList.NONE;
 
     PartitionState(InstantSource clock) {
+        this(clock, _ -> true);
+    }
+
+    /** @param hasMemoryForKey whether a key table of a given size may grow */
+    PartitionState(InstantSource clock, IntPredicate hasMemoryForKey) {
         this.clock = clock;
+        this.hasMemoryForKey = hasMemoryForKey;
+    }
+
+    KeyTable keys() {
+        return keys;
     }
 
     ProducerTable producers() {
@@ -76,7 +93,8 @@ final class PartitionState {
     }
 
     /** The mirroring state; null if the log was never written as a copy. */
-    @Nullable CopyHistory copy() {
+    @Nullable
+    CopyHistory copy() {
         return copy;
     }
 
@@ -90,7 +108,12 @@ final class PartitionState {
         if (batch.isTransactional()) {
             transactions.onAppend(batch);
         }
-        if (copy == null || copy.isPromoted() || isInOpenTransaction(batch)) {
+        boolean isWritable = copy == null || copy.isPromoted();
+        if (KeyStamp.isOn(batch)) {
+            if (isWritable) {
+                keys.onAppend(batch, clock.millis(), hasMemoryForKey.test(keys.size()));
+            }
+        } else if (isWritable || isInOpenTransaction(batch)) {
             // A replay may run before other brokers have corrected this broker's clock, which may be behind.
             producers.onAppend(batch, Math.max(clock.millis(), batch.maxTimestamp()));
         } else {
@@ -127,6 +150,8 @@ final class PartitionState {
         } else if (control.type() == ControlBatch.Type.TIERED) {
             tier = tier.after(TierCodec.change(control.value()));
             startAt(tier.start());
+        } else if (control.type() == ControlBatch.Type.KEYS_SEALED) {
+            keys.onSeal(control);
         }
     }
 
@@ -145,9 +170,13 @@ final class PartitionState {
     /** The state as bytes. */
     byte[] image() {
         boolean transactional = !transactions.isEmpty() || producers.hasTransactional();
-        ByteArrayOutputStream bytes =
-                new ByteArrayOutputStream(2048 + 160 * producers.size() + 32 * transactions.abortedCount());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(
+                2048 + 160 * producers.size() + 22 * keys.size() + 32 * transactions.abortedCount());
         try (DataOutputStream out = new DataOutputStream(bytes)) {
+            if (!keys.isBlank()) {
+                out.writeByte(KEYS_VERSION);
+                keys.write(out);
+            }
             if (tier.changes() > 0) {
                 byte[] list = TierCodec.toBytes(tier);
                 out.writeByte(TIER_VERSION);
@@ -174,6 +203,7 @@ final class PartitionState {
     /** Replaces the state with the contents of an image. An empty image stands for an empty log. */
     void restore(byte[] image) {
         producers.clear();
+        keys.clear();
         transactions.clear();
         logStart = 0;
         compaction = CompactionHistory.NONE;
@@ -184,6 +214,10 @@ final class PartitionState {
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(image))) {
             byte version = in.readByte();
+            if (version == KEYS_VERSION) {
+                keys.read(in);
+                version = in.readByte();
+            }
             if (version == TIER_VERSION) {
                 tier = TierCodec.list(StoredInput.bytes(in));
                 version = in.readByte();

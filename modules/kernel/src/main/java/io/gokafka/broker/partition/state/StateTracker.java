@@ -100,6 +100,16 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
         return current().producers();
     }
 
+    /** The idempotency keys, in step with everything appended. */
+    public synchronized KeyTable keys() {
+        return current().keys();
+    }
+
+    /** Throws {@code OVERLOADED} unless there is room for a new idempotency key. The error names the partition. */
+    public void admitKey(String partition) {
+        budget.admitKey(partition);
+    }
+
     /** The first offset that clients see. Any stored records below it are the remainder of a batch or are about to be dropped. */
     @Override
     public long logStart() {
@@ -199,6 +209,7 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
 
     private void countTables() {
         budget.setAborted(state.transactions().abortedCount());
+        budget.setKeys(state.keys().size());
         budget.producers().enforce(state.producers(), isLive);
     }
 
@@ -303,13 +314,14 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
         // nothing to save: the next start reads the log
     }
 
-    /** Expires idle producers, and takes a snapshot after heavy turnover so that a replay after a crash does not bring them back. */
+    /** Expires idle producers and old idempotency keys, and takes a snapshot after heavy turnover so that a replay after a crash does not bring them back. */
     public synchronized void forgetSilent(long now, Duration silence) {
         if (now != BrokerClock.UNKNOWN) {
             producers().seenBy(Math.max(now, clock.millis()));
         }
         producers().forgetSilentSince(now - silence.toMillis());
         producers().forgetSurplus(now);
+        keys().expire(now);
         producers().limitExpired(budget.producers().expiredPerTable());
         countTables();
         if (schedule.isOutdatedBy(state.producers())) {
@@ -393,7 +405,7 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
     private void rebuild() {
         rebuilding = true;
         Optional<Snapshot> snapshot = snapshots.load();
-        state = new PartitionState(clock);
+        state = new PartitionState(clock, budget::hasMemoryForKey);
         byte[] saved = snapshot.map(Snapshot::state).orElse(new byte[0]);
         state.restore(saved);
         budget.setProducers(state.producers());

@@ -9,11 +9,12 @@ import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.common.topic.KeyStamp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the tables that all partitions of a broker keep in memory: aborted transactions and idempotent producers. Every replica counts. A
+ * Bounds the tables that all partitions of a broker keep in memory: aborted transactions, idempotent producers and idempotency keys. Every replica counts. A
  * follower must accept its leader's entries, so only leaders reject batches that would grow a table.
  *
  * <p>Threading: safe for use by several threads.
@@ -28,6 +29,11 @@ public final class TableBudget {
     private static final int PRODUCER_BYTES = 250;
 
     private static final int HEAP_FOR_A_PRODUCER = 1_000;
+
+    /** A key takes 32 to 64 bytes, depending on how full its table is. */
+    private static final int KEY_BYTES = 48;
+
+    private static final int HEAP_FOR_A_KEY = 8 * KEY_BYTES;
 
     /**
      * A partition holding more than {@code 1 / LARGE_PART} of the broker's limit on aborted transactions is the first to reject new ones.
@@ -45,9 +51,15 @@ public final class TableBudget {
     private final FairShare fair;
     private final Holdings aborted = new Holdings();
     private final ProducerBudget producers;
+    private final KeyBudget keys;
     private final StateLimit abortedLimit;
 
     TableBudget(long maxAborted, long maxProducers, FairShare fair) {
+        this(maxAborted, maxProducers, Long.MAX_VALUE / HEAP_FOR_A_KEY, fair);
+    }
+
+    TableBudget(long maxAborted, long maxProducers, long maxKeys, FairShare fair) {
+        this.keys = new KeyBudget(maxKeys, fair);
         this.fair = fair;
         this.maxAborted = maxAborted;
         this.producers = new ProducerBudget(maxProducers, fair);
@@ -65,8 +77,11 @@ public final class TableBudget {
         TableBudget budget = new TableBudget(
                 bytes / HEAP_FOR_AN_ABORTED,
                 bytes / HEAP_FOR_A_PRODUCER,
+                bytes / HEAP_FOR_A_KEY,
                 shares.of(ResourceType.TOPIC).elastic());
-        shares.countHeap(() -> budget.aborted.total() * ABORTED_BYTES + budget.producers.count() * PRODUCER_BYTES);
+        shares.countHeap(() -> budget.aborted.total() * ABORTED_BYTES
+                + budget.producers.count() * PRODUCER_BYTES
+                + budget.keys.count() * KEY_BYTES);
         return budget;
     }
 
@@ -78,7 +93,7 @@ public final class TableBudget {
 
     /** The limits, for the broker's status and metrics. */
     public List<StateLimit> limits() {
-        return List.of(producers.limit(), abortedLimit);
+        return List.of(producers.limit(), abortedLimit, keys.limit());
     }
 
     public ProducerBudget producers() {
@@ -87,7 +102,9 @@ public final class TableBudget {
 
     /** Notes the client of a batch that may add to a table; cheap for other batches. */
     public void noteSender(RecordBatch batch, RequestContext client) {
-        if (batch.producerId() != RecordBatch.NO_PRODUCER_ID && !ProducerTable.isOfEstablishedProducer(batch)) {
+        if (KeyStamp.isOn(batch)) {
+            keys.limit().askedBy(client);
+        } else if (batch.producerId() != RecordBatch.NO_PRODUCER_ID && !ProducerTable.isOfEstablishedProducer(batch)) {
             producers.limit().askedBy(client);
         }
         if (batch.isTransactional() && batch.baseSequence() == 0) {
@@ -104,6 +121,7 @@ public final class TableBudget {
     public final class Share implements AutoCloseable {
         private final String topic;
         private volatile int ownAborted;
+        private volatile int ownKeys;
         private @Nullable ProducerTable ownProducers;
         private boolean isClosed;
 
@@ -117,6 +135,24 @@ public final class TableBudget {
                 aborted.add(topic, (long) count - ownAborted);
                 ownAborted = count;
             }
+        }
+
+        /** Notes how many idempotency keys the partition has. */
+        synchronized void setKeys(int count) {
+            if (!isClosed && count != ownKeys) {
+                keys.add(topic, count - ownKeys);
+                ownKeys = count;
+            }
+        }
+
+        /** See {@link KeyBudget#admit}. */
+        void admitKey(String partition) {
+            keys.admit(topic, partition, ownKeys);
+        }
+
+        /** See {@link KeyBudget#hasMemory}. */
+        boolean hasMemoryForKey(int held) {
+            return keys.hasMemory(held);
         }
 
         /** Counts this table instead of the partition's earlier table. */
@@ -172,6 +208,7 @@ public final class TableBudget {
         @Override
         public synchronized void close() {
             setAborted(0);
+            setKeys(0);
             setProducers(null);
             isClosed = true;
         }

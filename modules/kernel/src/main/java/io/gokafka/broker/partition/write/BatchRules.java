@@ -8,6 +8,7 @@ import io.gokafka.api.record.RewrittenBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.topic.KeyStamp;
 
 /** Validates a produced batch, with the errors that Apache Kafka gives. {@link RecordRules} checks the records. */
 public final class BatchRules {
@@ -114,7 +115,9 @@ public final class BatchRules {
         if (batch.isTransactional() && !idempotent) {
             throw invalid("a transactional batch must have a producer ID");
         }
-        if (idempotent && (batch.producerId() < 0 || batch.producerEpoch() < 0 || batch.baseSequence() < 0)) {
+        boolean hasKey = KeyStamp.isOn(batch) && !batch.isTransactional();
+        if (idempotent
+                && ((batch.producerId() < 0 && !hasKey) || batch.producerEpoch() < 0 || batch.baseSequence() < 0)) {
             throw invalid("producer ID, epoch and sequence must be all non-negative or all absent, but are "
                     + batch.producerId() + ", " + batch.producerEpoch() + " and " + batch.baseSequence());
         }

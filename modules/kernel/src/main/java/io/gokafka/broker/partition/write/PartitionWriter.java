@@ -18,11 +18,13 @@ import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.state.StateTracker;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.common.time.Deadline;
+import io.gokafka.common.topic.KeyStamp;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -54,6 +56,7 @@ public final class PartitionWriter {
     private final SequenceGate gate = new SequenceGate();
     private final SequenceGaps gaps;
     private final CheckedProposals proposals;
+    private final KeyGate keys;
     private final TransactionGate transactions = new TransactionGate();
     private final MarkerWriter markers;
     private final CopyWriter copy;
@@ -73,6 +76,7 @@ public final class PartitionWriter {
         this.name = name;
         this.gaps = new SequenceGaps(replica, tracker, services);
         this.proposals = new CheckedProposals(replica);
+        this.keys = new KeyGate(name.toString(), tracker, proposals, services.clock());
         this.markers = new MarkerWriter(replica, tracker, services, lock, transactions, proposals);
         this.replica = replica;
         this.tracker = tracker;
@@ -109,7 +113,7 @@ public final class PartitionWriter {
             return copy.refuse("records cannot be produced");
         }
         long now = services.clock().millis();
-        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
+        if (batch.producerId() == RecordBatch.NO_PRODUCER_ID || KeyStamp.isOn(batch)) {
             return append(batch, acks, timeout, transaction, now);
         }
         gaps.arrived(batch, now);
@@ -194,6 +198,9 @@ public final class PartitionWriter {
         if (batch.producerId() == RecordBatch.NO_PRODUCER_ID) {
             return false;
         }
+        if (KeyStamp.isOn(batch)) {
+            return keys.isRetry(batch);
+        }
         SequenceGate.Verdict verdict = gate.check(batch, tracker.producers()::get);
         return verdict instanceof SequenceGate.Verdict.Appended || verdict instanceof SequenceGate.Verdict.InFlight;
     }
@@ -206,6 +213,12 @@ public final class PartitionWriter {
     }
 
     private Proposal propose(RecordBatch batch, Optional<TransactionRef> transaction, Duration wait) {
+        if (KeyStamp.isOn(batch)) {
+            return asLeader(
+                    wait,
+                    leader -> keys.propose(batch, base -> repeated(base, base + batch.recordCount(), leader)),
+                    Proposal::failed);
+        }
         if (batch.producerId() != RecordBatch.NO_PRODUCER_ID) {
             return proposeOnce(new Submission(batch, transaction, wait));
         }
@@ -216,6 +229,40 @@ public final class PartitionWriter {
         return replica.propose(batch, ReplicaGroup.ANY_TERM); // no check depends on the term
     }
 
+    /** See {@code TopicLog.sealKeys}. */
+    public CompletableFuture<KeyStamp.Lookup> sealKeys(long id, int partitions) {
+        if (copy.isReadOnly()) {
+            return copy.refuse("records cannot be produced");
+        }
+        CompletableFuture<Proposal.Entry> sealed =
+                asLeader(MAX_TURN, _ -> keys.seal(partitions), CompletableFuture::failedFuture);
+        // Not on the group's thread, because the lookup may have to rebuild the partition's state.
+        return sealed.thenApplyAsync(
+                _ -> keys.lookUp(id, partitions), task -> services.background().run("keys-" + name, task));
+    }
+
+    /** Runs a check and its proposal under the lock. */
+    private <T> T asLeader(Duration wait, Function<Role.Leader, T> step, Function<ConsensusException, T> failed) {
+        if (!tryLock(wait)) {
+            return failed.apply(overloaded());
+        }
+        try {
+            if (!(replica.role() instanceof Role.Leader leader)) {
+                return failed.apply(
+                        new ConsensusException.NotLeader(replica.role().leader()));
+            }
+            proposals.beginCheck(leader);
+            return step.apply(leader);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private ConsensusException overloaded() {
+        return new ConsensusException.Overloaded(
+                replica.id() + " is overloaded: other batches are queued ahead of this one; try again later");
+    }
+
     /** Writes that a transaction has ended; see {@code HostedPartition.endTransaction}. */
     public CompletableFuture<Void> endTransaction(TransactionMarker marker) {
         return markers.write(marker);
@@ -224,8 +271,7 @@ public final class PartitionWriter {
     private Proposal proposeOnce(Submission submission) {
         if (!tryLock(submission.timeout())) {
             gaps.refused(submission.batch());
-            return Proposal.failed(new ConsensusException.Overloaded(
-                    replica.id() + " is overloaded: other batches are queued ahead of this one; try again later"));
+            return Proposal.failed(overloaded());
         }
         try {
             return inOrder(submission);
