@@ -96,6 +96,17 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
         return response;
     }
 
+    /**
+     * Charges one request that produces several batches, and returns the broker without quotas for sending them.
+     *
+     * @throws RequestException {@code OVERLOADED} if the client would have to wait too long
+     */
+    public Requests prepayProduce(RequestContext client, long bytes) {
+        int millis = reserve(client, QuotaType.REQUEST_PERCENTAGE, 1);
+        sleep(Math.max(millis, reserve(client, QuotaType.PRODUCER_BYTE_RATE, bytes)));
+        return broker;
+    }
+
     private static boolean isMutation(Request<?> request) {
         return request instanceof DeleteTopic
                 || (request instanceof CreateTopic topic && !topic.validateOnly())

@@ -2,6 +2,8 @@ package io.gokafka.broker.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
@@ -12,6 +14,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,10 +35,15 @@ public final class JsonBody {
 
     private static final String NO_OBJECT = "the request body is not a JSON object";
 
+    private static final Gson WRITER =
+            new GsonBuilder().serializeNulls().disableHtmlEscaping().create();
+
     private final JsonReader in;
+    private final ToNumberPolicy numbers;
     private int values;
 
-    private JsonBody(String text) {
+    private JsonBody(String text, ToNumberPolicy numbers) {
+        this.numbers = numbers;
         in = new JsonReader(new StringReader(text));
         in.setStrictness(Strictness.STRICT);
     }
@@ -46,9 +55,29 @@ public final class JsonBody {
      * @throws RequestException {@code INVALID_REQUEST} if the body is not a JSON object or exceeds a limit, which the message names
      */
     public static Map<String, @Nullable Object> parse(byte[] body) {
-        String text = new String(body, UTF_8);
+        return parse(new String(body, UTF_8), ToNumberPolicy.LONG_OR_DOUBLE);
+    }
+
+    /** Like {@link #parse(byte[])}, for data that is stored: numbers keep their spelling, and malformed UTF-8 is rejected. */
+    public static Map<String, @Nullable Object> parseExactly(byte[] body) {
         try {
-            return text.isBlank() || text.strip().equals("[]") ? new LinkedHashMap<>() : new JsonBody(text).document();
+            return parse(
+                    UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString(), ToNumberPolicy.LAZILY_PARSED_NUMBER);
+        } catch (CharacterCodingException _) {
+            throw invalid("the request body is not valid UTF-8; send binary data as Base64");
+        }
+    }
+
+    /** The compact JSON for a value from {@link #parseExactly}. */
+    public static String text(Object value) {
+        return WRITER.toJson(value);
+    }
+
+    private static Map<String, @Nullable Object> parse(String text, ToNumberPolicy numbers) {
+        try {
+            return text.isBlank() || text.strip().equals("[]")
+                    ? new LinkedHashMap<>()
+                    : new JsonBody(text, numbers).document();
         } catch (IOException | JsonParseException _) {
             throw invalid(
                     hasLongNumber(text)
@@ -76,7 +105,7 @@ public final class JsonBody {
         return switch (in.peek()) {
             case BEGIN_OBJECT -> object(deeper(depth));
             case BEGIN_ARRAY -> array(deeper(depth));
-            case NUMBER -> ToNumberPolicy.LONG_OR_DOUBLE.readNumber(in);
+            case NUMBER -> numbers.readNumber(in);
             case BOOLEAN -> in.nextBoolean();
             case STRING -> in.nextString();
             default -> {

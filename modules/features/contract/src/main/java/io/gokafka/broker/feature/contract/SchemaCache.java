@@ -1,15 +1,18 @@
 package io.gokafka.broker.feature.contract;
 
+import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaDependency;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.ReferencedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.schema.WireFormat;
 import io.gokafka.broker.extension.FeatureContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The most recently used parsed schemas, which the console and the REST API share. An ID never changes its meaning. Thread-safe. */
@@ -55,6 +58,17 @@ public final class SchemaCache {
                         .sum();
         add(id, new Entry(schema, size));
         return schema;
+    }
+
+    /**
+     * Encodes JSON as a key or value that starts with its schema's ID, which is CPU work.
+     *
+     * @param message the Protobuf message, if not the schema's first
+     * @throws SchemaException if the JSON does not match the schema, or as for {@link #parse}
+     */
+    public byte[] encode(DescribeSchema.Result schema, String json, Optional<String> message) {
+        ParsedSchema parsed = parse(schema.id(), schema.schema(), schema.dependencies());
+        return WireFormat.frame(schema.id(), parsed.encode(json, message));
     }
 
     /** The names of the installed formats. Throws {@link SchemaException} when a plugin is broken. */

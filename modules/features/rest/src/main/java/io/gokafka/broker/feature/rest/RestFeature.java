@@ -61,6 +61,7 @@ public final class RestFeature implements BrokerFeature {
             new JobRoutes(SchemaCache.of(context)).addTo(routes);
             OpenApi.addTo(routes);
 
+            routes.add("POST", "/v1/topics/{topic}/records", new ProduceRoute(context, topics));
             installed.complete(routes);
         }
     }

@@ -11,7 +11,6 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.SchemaException;
-import io.gokafka.api.schema.WireFormat;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.search.DataFormat;
@@ -130,12 +129,8 @@ final class RecordCalls {
         }
         DescribeSchema.Result found = call.ask(new DescribeSchema(id.get()));
         try {
-            return Optional.of(call.compute(() -> WireFormat.frame(
-                    id.get(),
-                    call.backend()
-                            .schemas()
-                            .parse(id.get(), found.schema(), found.dependencies())
-                            .encode(fields.required(name), fields.text(name + "Message")))));
+            return Optional.of(call.compute(() ->
+                    call.backend().schemas().encode(found, fields.required(name), fields.text(name + "Message"))));
         } catch (SchemaException e) {
             throw Fields.invalid("the " + name + " does not match schema " + id.get() + ": " + e.getMessage());
         }
