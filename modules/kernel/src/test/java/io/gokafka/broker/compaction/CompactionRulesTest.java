@@ -13,6 +13,8 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.common.topic.KeyStamp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -80,6 +82,21 @@ final class CompactionRulesTest {
         assertEquals(List.of("49:a", "50:b"), left(at(49, keyed(TIME, "a=1", "b"))));
         latest("b", 60);
         assertEquals(List.of(), left(at(55, keyed(TIME, "b"))), "it is not the latest");
+    }
+
+    @Test
+    void anEmptiedBatchStaysUntilItsIdempotencyKeyExpires() {
+        RecordBatch batch = at(
+                10,
+                new KeyStamp(KeyStamp.idOf(8), 7, 1)
+                        .putOn(new RecordBatchBuilder(0))
+                        .append(TIME, null, new byte[1], List.of())
+                        .build());
+        producers.note(batch);
+        mark = new CompactionMark(100, 50, 10, TIME + KeyStamp.KEPT.toMillis());
+        assertEquals(KeyStamp.of(batch), KeyStamp.of(keep(batch).orElseThrow()));
+        mark = new CompactionMark(100, 50, 10, mark.time() + 1);
+        assertEquals(Optional.empty(), keep(batch));
     }
 
     @Test
