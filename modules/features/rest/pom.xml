@@ -21,5 +21,20 @@
       <artifactId>gokafka-feature-management</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-schema</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-validation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-schema-formats</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

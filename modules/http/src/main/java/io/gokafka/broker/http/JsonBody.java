@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
 import com.google.gson.stream.JsonReader;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a client's JSON object, in linear time and memory. */
@@ -38,11 +40,18 @@ public final class JsonBody {
     private static final Gson WRITER =
             new GsonBuilder().serializeNulls().disableHtmlEscaping().create();
 
+    /** An integer that a {@code long} spells the same way. */
+    private static final Pattern PLAIN_INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
+
+    private interface Numbers {
+        Object read(JsonReader in) throws IOException;
+    }
+
     private final JsonReader in;
-    private final ToNumberPolicy numbers;
+    private final Numbers numbers;
     private int values;
 
-    private JsonBody(String text, ToNumberPolicy numbers) {
+    private JsonBody(String text, Numbers numbers) {
         this.numbers = numbers;
         in = new JsonReader(new StringReader(text));
         in.setStrictness(Strictness.STRICT);
@@ -55,17 +64,22 @@ public final class JsonBody {
      * @throws RequestException {@code INVALID_REQUEST} if the body is not a JSON object or exceeds a limit, which the message names
      */
     public static Map<String, @Nullable Object> parse(byte[] body) {
-        return parse(new String(body, UTF_8), ToNumberPolicy.LONG_OR_DOUBLE);
+        return parse(new String(body, UTF_8), ToNumberPolicy.LONG_OR_DOUBLE::readNumber);
     }
 
     /** Like {@link #parse(byte[])}, for data that is stored: numbers keep their spelling, and malformed UTF-8 is rejected. */
     public static Map<String, @Nullable Object> parseExactly(byte[] body) {
         try {
-            return parse(
-                    UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString(), ToNumberPolicy.LAZILY_PARSED_NUMBER);
+            return parse(UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString(), JsonBody::exactNumber);
         } catch (CharacterCodingException _) {
             throw invalid("the request body is not valid UTF-8; send binary data as Base64");
         }
+    }
+
+    /** Any other number is opaque, because arithmetic on one such as {@code 1e999999999} fails. */
+    private static Object exactNumber(JsonReader in) throws IOException {
+        Number number = ToNumberPolicy.LAZILY_PARSED_NUMBER.readNumber(in);
+        return PLAIN_INTEGER.matcher(number.toString()).matches() ? number.longValue() : new JsonPrimitive(number);
     }
 
     /** The compact JSON for a value from {@link #parseExactly}. */
@@ -73,12 +87,15 @@ public final class JsonBody {
         return WRITER.toJson(value);
     }
 
-    private static Map<String, @Nullable Object> parse(String text, ToNumberPolicy numbers) {
+    private static Map<String, @Nullable Object> parse(String text, Numbers numbers) {
         try {
             return text.isBlank() || text.strip().equals("[]")
                     ? new LinkedHashMap<>()
                     : new JsonBody(text, numbers).document();
-        } catch (IOException | JsonParseException _) {
+        } catch (IOException | JsonParseException e) {
+            if (String.valueOf(e.getMessage()).startsWith("Unpaired surrogate")) {
+                throw invalid("a string has an unpaired surrogate, which UTF-8 cannot represent");
+            }
             throw invalid(
                     hasLongNumber(text)
                             ? NO_OBJECT + ", or contains a number longer than " + MAX_NUMBER_LENGTH + " characters"
@@ -105,7 +122,7 @@ public final class JsonBody {
         return switch (in.peek()) {
             case BEGIN_OBJECT -> object(deeper(depth));
             case BEGIN_ARRAY -> array(deeper(depth));
-            case NUMBER -> numbers.readNumber(in);
+            case NUMBER -> numbers.read(in);
             case BOOLEAN -> in.nextBoolean();
             case STRING -> in.nextString();
             default -> {

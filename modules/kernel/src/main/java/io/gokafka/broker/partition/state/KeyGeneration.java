@@ -72,7 +72,7 @@ final class KeyGeneration {
     /** The position of an ID, or of the free slot where it belongs. */
     private int slotOf(long id) {
         int mask = slots.length / SLOT - 1;
-        int slot = (int) (id * multiplier >>> Long.numberOfLeadingZeros(mask));
+        int slot = (int) ((id * multiplier) >>> Long.numberOfLeadingZeros(mask));
         while (slots[slot * SLOT] != 0 && slots[slot * SLOT] != id) {
             slot = (slot + 1) & mask;
         }

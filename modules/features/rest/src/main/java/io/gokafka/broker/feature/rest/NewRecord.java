@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record NewRecord(OptionalInt partition, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     /** The size of its data in bytes. */
     long size() {
-        long size = length(key) + length(value);
+        long size = (long) length(key) + length(value);
         for (Header header : headers) {
             size += header.key().length() + length(header.value());
         }

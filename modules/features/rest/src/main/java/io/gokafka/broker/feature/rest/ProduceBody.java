@@ -137,7 +137,7 @@ final class ProduceBody {
     }
 
     private static Header header(Item header, Item record) {
-        String name = wellFormed(header.fields().requiredText("name"), header, "name");
+        String name = header.fields().requiredText("name");
         // Readers would take the schema from the header, and mistake the ID at the start of the data for data.
         if ((name.equals(FramedBytes.KEY_HEADER) && record.schemaId("key").isPresent())
                 || (name.equals(FramedBytes.VALUE_HEADER)
@@ -180,10 +180,10 @@ final class ProduceBody {
                 throw item.invalid(part, "cannot be combined with " + part + "Base64");
             }
             if (format == Format.JSON) {
-                return wellFormed(JsonBody.text(given), item, part).getBytes(UTF_8);
+                return JsonBody.text(given).getBytes(UTF_8);
             }
             if (given instanceof String text) {
-                return wellFormed(text, item, part).getBytes(UTF_8);
+                return text.getBytes(UTF_8);
             }
             throw item.invalid(
                     part, "must be a string; to send JSON, set \"" + part + "Format\": \"json\" next to 'records'");
@@ -193,13 +193,5 @@ final class ProduceBody {
         } catch (IllegalArgumentException _) {
             throw item.invalid(part + "Base64", "is not valid Base64");
         }
-    }
-
-    /** JSON can spell half of a surrogate pair, which would be stored as a question mark. */
-    private static String wellFormed(String text, Item item, String name) {
-        if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
-            throw item.invalid(name, "has an unpaired surrogate, which UTF-8 cannot represent; send bytes as Base64");
-        }
-        return text;
     }
 }

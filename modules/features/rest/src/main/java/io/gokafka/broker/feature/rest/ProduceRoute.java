@@ -6,7 +6,6 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
-import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
@@ -38,7 +37,7 @@ final class ProduceRoute implements Routes.Route {
     public HttpAnswer respond(RestCall call) throws InterruptedException {
         checkPermission(call);
         List<NewRecord> records = ProduceBody.read(call, schemas);
-        long bytes = records.stream().mapToLong(NewRecord::size).sum() + Layout.RECORD_OVERHEAD * records.size();
+        long bytes = records.stream().mapToLong(NewRecord::size).sum() + (long) Layout.RECORD_OVERHEAD * records.size();
         Optional<IdempotencyKey> key = key(call, records, bytes);
         ClusterImage.Topic topic = topic(call);
         checkPartitions(records, topic);

@@ -59,9 +59,9 @@ public final class RestFeature implements BrokerFeature {
         public void install(FeatureContext context) {
             Routes routes = new Routes();
             new JobRoutes(SchemaCache.of(context)).addTo(routes);
+            routes.add("POST", "/v1/topics/{topic}/records", new ProduceRoute(context, topics));
             OpenApi.addTo(routes);
 
-            routes.add("POST", "/v1/topics/{topic}/records", new ProduceRoute(context, topics));
             installed.complete(routes);
         }
     }

@@ -197,7 +197,7 @@ final class ProduceTest {
                     Map.of(QuotaType.PRODUCER_BYTE_RATE, 1024.0),
                     List.of(),
                     false));
-            secured.retry(new AlterAcls(
+            secured.call(new AlterAcls(
                     List.of(Acl.allow("ANONYMOUS", Operation.WRITE, ResourceType.TOPIC, "closed")
                             .denied()),
                     List.of()));
