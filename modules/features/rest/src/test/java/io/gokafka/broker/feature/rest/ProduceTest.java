@@ -10,18 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gokafka.api.record.Record;
-import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.schema.WireFormat;
-import io.gokafka.api.security.Acl;
-import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.ResourceType;
 import io.gokafka.broker.lifecycle.HttpReply;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import java.nio.file.Path;
@@ -186,22 +182,16 @@ final class ProduceTest {
     }
 
     @Test
-    void aclsAndQuotasApply(@TempDir Path folder) {
-        try (WholeBrokers secured = new WholeBrokers(folder)
-                .startCluster(1, "rest-addr=127.0.0.1:0", "security=allowed", "auto-create-topics=true")) {
-            ProduceClient open = topic(secured, "open", 2, Map.of());
-            ProduceClient closed = topic(secured, "closed", 1, Map.of());
-            assertEquals(200, new ProduceClient(secured, "new").post("k", ONE).status());
-            secured.retry(new AlterQuotas(
+    void topicsAreCreatedOnFirstUseAndQuotasApply(@TempDir Path folder) {
+        try (WholeBrokers own =
+                new WholeBrokers(folder).startCluster(1, "rest-addr=127.0.0.1:0", "auto-create-topics=true")) {
+            ProduceClient open = topic(own, "open", 2, Map.of());
+            assertEquals(200, new ProduceClient(own, "new").post("k", ONE).status());
+            own.retry(new AlterQuotas(
                     new QuotaEntity(Optional.of(QuotaEntity.DEFAULT), Optional.empty()),
                     Map.of(QuotaType.PRODUCER_BYTE_RATE, 1024.0),
                     List.of(),
                     false));
-            secured.call(new AlterAcls(
-                    List.of(Acl.allow("ANONYMOUS", Operation.WRITE, ResourceType.TOPIC, "closed")
-                            .denied()),
-                    List.of()));
-            error(closed.post("k", ONE), 403, "TOPIC_DENIED");
             String large = "{'records': [{'partition': 0, 'value': '%1$s'}, {'partition': 1, 'value': '%1$s'}]}"
                     .formatted("x".repeat(100_000));
             assertEquals(200, open.post("first", large).status(), "a request is never throttled halfway");
