@@ -3,6 +3,7 @@
 #   Clients on the host          localhost:9092, localhost:9093, localhost:9094
 #   Clients on this network      node1:9092, node2:9092, node3:9092
 #   Console                      http://localhost:8080/
+#   REST API                     http://localhost:28080, :28081 and :28082, or http://node1:8082 on this network
 #   Schema registry              http://localhost:18081, or http://node1:8081 on this network
 #
 # There is no TLS or authentication, so the ports are published on loopback only. See docs/operations/containers.md.
@@ -29,6 +30,7 @@ x-environment: &environment
   GOKAFKA_CONFIG: /etc/gokafka/cluster.properties
   GOKAFKA_JOIN_ADDR: node1:9092,node2:9092,node3:9092
   GOKAFKA_GRPC_LISTENERS: host://0.0.0.0:9094
+  GOKAFKA_REST_ADDR: 0.0.0.0:8082
   GOKAFKA_CONSOLE_RECORDS: everywhere
   IDLE_AFTER_REMOVAL: "true" # Docker would restart a removed broker that exits
 
@@ -40,7 +42,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9092
-    ports: ["127.0.0.1:9092:9094", "127.0.0.1:8080:8080", "127.0.0.1:18081:8081"]
+    ports: ["127.0.0.1:9092:9094", "127.0.0.1:8080:8080", "127.0.0.1:18081:8081", "127.0.0.1:28080:8082"]
     volumes: ["node1:/var/lib/gokafka"]
 
   node2:
@@ -49,7 +51,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9093
-    ports: ["127.0.0.1:9093:9094", "127.0.0.1:8081:8080", "127.0.0.1:18082:8081"]
+    ports: ["127.0.0.1:9093:9094", "127.0.0.1:8081:8080", "127.0.0.1:18082:8081", "127.0.0.1:28081:8082"]
     volumes: ["node2:/var/lib/gokafka"]
 
   node3:
@@ -58,7 +60,7 @@ services:
     environment:
       <<: *environment
       GOKAFKA_GRPC_ADVERTISED_LISTENERS: host://127.0.0.1:9094
-    ports: ["127.0.0.1:9094:9094", "127.0.0.1:8082:8080", "127.0.0.1:18083:8081"]
+    ports: ["127.0.0.1:9094:9094", "127.0.0.1:8082:8080", "127.0.0.1:18083:8081", "127.0.0.1:28082:8082"]
     volumes: ["node3:/var/lib/gokafka"]
 
   # Creates the topics in a file, then exits: TOPICS_FILE=./shop.yaml docker compose run --rm apply

@@ -27,6 +27,7 @@ spec:
         - {port: 19093, endPort: 65535}
         - {port: 8080}
         - {port: 8081}
+        - {port: 8082}
         - {port: 9092}
         - {port: 9094}
         - {port: 29092}
@@ -68,6 +69,7 @@ spec:
     - {name: raft, port: 19092, appProtocol: tcp}
     - {name: http, port: 8080}
     - {name: registry, port: 8081}
+    - {name: rest, port: 8082}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -92,7 +94,7 @@ spec:
   template:
     metadata:
       labels:
-        gokafka/template: "e8d6081e"
+        gokafka/template: "e578b641"
         app.kubernetes.io/name: gokafka
         app.kubernetes.io/instance: "gokafka"
         app.kubernetes.io/version: "0.1.0-SNAPSHOT"
@@ -126,6 +128,7 @@ spec:
             - "--set=raft-addr=0.0.0.0:19092"
             - "--set=raft-advertised-addr=$(POD_NAME).gokafka.$(POD_NAMESPACE).svc.cluster.local:19092"
             - "--set=registry-addr=0.0.0.0:8081"
+            - "--set=rest-addr=0.0.0.0:8082"
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -144,6 +147,7 @@ spec:
             - {name: raft, containerPort: 19092}
             - {name: http, containerPort: 8080}
             - {name: registry, containerPort: 8081}
+            - {name: rest, containerPort: 8082}
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 2

@@ -62,6 +62,10 @@ tls:
 schemaRegistry:
   enabled: true
 
+# REST API for producing records and working on jobs, on port 8082 of the Service.
+restApi:
+  enabled: true
+
 # Backups to S3. To back up to a directory, mount a shared volume with extraVolumes. See docs/operations/backups.md.
 backups:
   # For example, s3://bucket/prod. Leave empty to disable backups.
@@ -134,7 +138,7 @@ networkPolicy:
   protectRaft: true
   # Restricts the other ports too. Both lists take peers, as in the "from" field of a NetworkPolicy.
   enabled: false
-  # Who can reach the client ports and the schema registry. Defaults to all pods in the namespace.
+  # Who can reach the client ports, the REST API and the schema registry. Defaults to all pods in the namespace.
   clients: []
   # Who can reach the console and metrics. Defaults to all pods in the namespace.
   http: []

@@ -19,6 +19,9 @@ http-advertised-addr: {{ $host }}:8080
 {{- if (.Values.schemaRegistry).enabled }}
 registry-addr: 0.0.0.0:8081
 {{- end }}
+{{- if (.Values.restApi).enabled }}
+rest-addr: 0.0.0.0:8082
+{{- end }}
 {{- with .Values.backups }}
 {{- if .store }}
 object-store: {{ .store | quote }}

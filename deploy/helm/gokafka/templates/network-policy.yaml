@@ -35,7 +35,7 @@ spec:
     {{- end }}
     - from:
         {{- .Values.networkPolicy.clients | default $namespace | toYaml | nindent 8 }}
-      ports: [{port: 9092}, {port: 29092}, {port: 8081}]
+      ports: [{port: 9092}, {port: 29092}, {port: 8081}, {port: 8082}]
     - from:
         {{- .Values.networkPolicy.http | default $namespace | toYaml | nindent 8 }}
       ports: [{port: 8080}]
@@ -47,7 +47,7 @@ spec:
     - ports:
         - {port: 1, endPort: 19091}
         - {port: 19093, endPort: 65535}
-        {{- range list 8080 8081 9092 9094 29092 }}
+        {{- range list 8080 8081 8082 9092 9094 29092 }}
         - {port: {{ . }}}
         {{- end }}
     {{- end }}

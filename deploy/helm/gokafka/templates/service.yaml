@@ -18,6 +18,9 @@ spec:
     {{- if (.Values.schemaRegistry).enabled }}
     - {name: registry, port: 8081}
     {{- end }}
+    {{- if (.Values.restApi).enabled }}
+    - {name: rest, port: 8082}
+    {{- end }}
     {{- if .Values.tls.secretName }}
     - {name: kafka-tls, port: 29092, appProtocol: tcp}
     {{- end }}

@@ -115,6 +115,9 @@ spec:
             {{- if (.Values.schemaRegistry).enabled }}
             - {name: registry, containerPort: 8081}
             {{- end }}
+            {{- if (.Values.restApi).enabled }}
+            - {name: rest, containerPort: 8082}
+            {{- end }}
             {{- if .Values.tls.secretName }}
             - {name: kafka-tls, containerPort: 29092}
             {{- end }}

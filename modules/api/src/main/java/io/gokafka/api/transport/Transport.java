@@ -47,8 +47,12 @@ public interface Transport extends AutoCloseable {
         return Map.of();
     }
 
-    /** The bound addresses on which Kafka clients need neither TLS nor a login. Called once, after startup. */
-    default List<HostPort> anonymousKafkaAddresses() {
+    /**
+     * The bound addresses on which Kafka clients need neither TLS nor a login. Called after startup.
+     *
+     * @param shared the other transports' addresses without TLS, whose connections this one may {@link #adopt}
+     */
+    default List<HostPort> anonymousKafkaAddresses(List<HostPort> shared) {
         return List.of();
     }
 

@@ -22,16 +22,20 @@ final class AnonymousAccess {
         List<Transport> kafka = transports.stream()
                 .filter(transport -> !transport.kafkaProtocols().isEmpty())
                 .toList();
+        List<HostPort> shared = transports.stream()
+                .filter(transport -> !kafka.contains(transport))
+                .flatMap(transport -> transport.plainAddresses().stream())
+                .toList();
         boolean isAsOpen = kafka.stream()
-                .flatMap(transport -> transport.anonymousKafkaAddresses().stream())
+                .flatMap(transport -> transport.anonymousKafkaAddresses(shared).stream())
                 .anyMatch(listener -> covers(listener, port.address()));
         if (!port.servesRecords() || kafka.isEmpty() || isAsOpen) {
             return security;
         }
         if (security.tls().isEmpty()) {
             throw new ConfigException(port.name() + "-addr " + port.address()
-                    + " would serve records without authentication to machines that cannot reach kafka-addr; use the"
-                    + " same host for both, or enable security with 'gokafka secure init'");
+                    + " would serve records without authentication to machines that cannot reach a Kafka listener; use"
+                    + " the host of grpc-addr or kafka-addr, or enable security with 'gokafka secure init'");
         }
         return new Security(
                 SecurityMode.REQUIRED,

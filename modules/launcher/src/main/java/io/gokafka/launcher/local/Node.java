@@ -4,8 +4,11 @@ import io.gokafka.api.HostPort;
 import io.gokafka.broker.Broker;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A broker in a local cluster.
@@ -16,7 +19,7 @@ import java.util.Optional;
  * @param raft its replication address
  * @param http its HTTP address, for health checks
  * @param dataDirectory its data directory
- * @param registry its schema registry address, if it has one
+ * @param apis the addresses of its optional ports
  */
 public record Node(
         String id,
@@ -25,15 +28,22 @@ public record Node(
         HostPort raft,
         HostPort http,
         Path dataDirectory,
-        Optional<HostPort> registry) {
-    /** A broker without a schema registry port. */
+        Map<ApiPort, HostPort> apis) {
+    /** A broker without optional ports. */
     public Node(String id, HostPort grpc, Optional<HostPort> kafka, HostPort raft, HostPort http, Path dataDirectory) {
-        this(id, grpc, kafka, raft, http, dataDirectory, Optional.empty());
+        this(id, grpc, kafka, raft, http, dataDirectory, Map.of());
     }
 
-    /** Returns a copy with the schema registry on this port of its HTTP host. */
-    Node withRegistry(int port) {
-        return new Node(id, grpc, kafka, raft, http, dataDirectory, Optional.of(new HostPort(http.host(), port)));
+    /** The address of an optional port, if it has that port. */
+    public Optional<HostPort> address(ApiPort api) {
+        return Optional.ofNullable(apis.get(api));
+    }
+
+    /** Returns a copy with an API on this port of its HTTP host. */
+    Node with(ApiPort api, int port) {
+        Map<ApiPort, HostPort> more = new TreeMap<>(apis);
+        more.put(api, new HostPort(http.host(), port));
+        return new Node(id, grpc, kafka, raft, http, dataDirectory, Collections.unmodifiableMap(more));
     }
 
     /** Whether it is already a member of a cluster. */
@@ -56,7 +66,7 @@ public record Node(
                 "--data-dir",
                 dataDirectory.toString()));
         kafka.ifPresent(address -> arguments.addAll(List.of("--kafka-addr", address.toString())));
-        registry.ifPresent(address -> arguments.addAll(List.of("--set", "registry-addr=" + address)));
+        apis.forEach((api, address) -> arguments.addAll(List.of("--set", api.setting() + "=" + address)));
         arguments.addAll(further);
         return arguments;
     }

@@ -37,26 +37,26 @@ public final class Ports {
         }
     }
 
-    /** Assigns schema registry ports, starting at this one. */
-    public static List<Node> withRegistry(List<Node> nodes, int firstPort) {
+    /** Assigns an API's ports, starting at this one. */
+    public static List<Node> with(ApiPort api, List<Node> nodes, int firstPort) {
         return IntStream.range(0, nodes.size())
-                .mapToObj(i -> nodes.get(i).withRegistry(firstPort + i))
+                .mapToObj(i -> nodes.get(i).with(api, firstPort + i))
                 .toList();
     }
 
     /**
-     * Assigns the first free schema registry ports, searching from this one in steps of 100. If there are none, the brokers are returned
+     * Assigns the first free ports to an API, searching from this one in steps of 100. If there are none, the brokers are returned
      * unchanged, because a cluster is still useful without them.
      */
-    public static List<Node> withFreeRegistry(List<Node> nodes, int wanted) {
+    public static List<Node> withFree(ApiPort api, List<Node> nodes, int wanted) {
         List<HostPort> others =
                 nodes.stream().flatMap(node -> addresses(node).stream()).toList();
         return IntStream.range(0, MAX_STEPS)
                 .map(i -> wanted + i * STEP)
                 .filter(port -> port + nodes.size() - 1 <= 65_535)
-                .mapToObj(port -> withRegistry(nodes, port))
+                .mapToObj(port -> with(api, nodes, port))
                 .filter(candidates -> candidates.stream()
-                        .flatMap(node -> node.registry().stream())
+                        .flatMap(node -> node.address(api).stream())
                         .allMatch(address -> !others.contains(address) && isFree(address)))
                 .findFirst()
                 .orElse(nodes);
@@ -80,14 +80,14 @@ public final class Ports {
         first.kafka().ifPresent(address -> flags.add("--kafka-port " + (address.port() + shift)));
         flags.add("--raft-port " + (first.raft().port() + shift));
         flags.add("--http-port " + (first.http().port() + shift));
-        first.registry().ifPresent(address -> flags.add("--registry-port " + (address.port() + shift)));
+        first.apis().forEach((api, address) -> flags.add(api.flag() + " " + (address.port() + shift)));
         return flags.stream().collect(Collectors.joining(" "));
     }
 
     private static List<HostPort> addresses(Node node) {
         List<HostPort> addresses = new ArrayList<>(List.of(node.grpc(), node.raft(), node.http()));
         node.kafka().ifPresent(address -> addresses.add(1, address));
-        node.registry().ifPresent(addresses::add);
+        addresses.addAll(node.apis().values());
         return addresses;
     }
 

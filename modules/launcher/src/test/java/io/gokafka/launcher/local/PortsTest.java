@@ -24,15 +24,15 @@ class PortsTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             int port = taken.getLocalPort();
 
-            Node node = Ports.withFreeRegistry(NODES, port).getFirst();
-            assertNotEquals(Optional.of(port), node.registry().map(HostPort::port));
-            node.registry()
+            Node node = Ports.withFree(ApiPort.REGISTRY, NODES, port).getFirst();
+            assertNotEquals(Optional.of(port), node.address(ApiPort.REGISTRY).map(HostPort::port));
+            node.address(ApiPort.REGISTRY)
                     .ifPresent(address -> assertEquals(
                             "registry-addr=" + address,
                             node.arguments(List.of()).getLast()));
 
             LaunchException rejection =
-                    assertThrows(LaunchException.class, () -> Ports.check(Ports.withRegistry(NODES, port)));
+                    assertThrows(LaunchException.class, () -> Ports.check(Ports.with(ApiPort.REGISTRY, NODES, port)));
             assertTrue(String.valueOf(rejection.getMessage()).contains("127.0.0.1:" + port), rejection.getMessage());
         }
     }

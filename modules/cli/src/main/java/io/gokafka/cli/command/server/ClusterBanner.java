@@ -7,6 +7,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.launcher.local.ApiPort;
 import io.gokafka.launcher.local.Node;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,11 +41,12 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                         "http://" + nodes.get(i).http() + "/health/ready",
                         pids.get(i),
                         nodes.get(i).dataDirectory(),
-                        nodes.get(i).registry().map(address -> scheme + address).orElse("-")));
+                        nodes.get(i).address(ApiPort.REGISTRY).map(address -> scheme + address).orElse("-")));
         String gokafka = shown(launcher);
         String first = "localhost:" + nodes.getFirst().grpc().port();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
                 + table.render() + warning(absent, gokafka, first) + "\n" + kafkaBootstrap(first)
+                + restApi()
                 + consoles()
                 + "\nTry it in another terminal:\n\n"
                 + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
@@ -56,6 +58,15 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                         : "")
                 + "\nCtrl-C stops all brokers. Run the same command to restart them with their data.\n\n");
         out.flush();
+    }
+
+    /** On one line, as the example workers take them. */
+    private String restApi() {
+        String urls = nodes.stream()
+                .flatMap(node -> node.address(ApiPort.REST).stream())
+                .map(address -> scheme + address)
+                .collect(Collectors.joining(" "));
+        return urls.isEmpty() ? "" : "REST API:       " + urls + "\n";
     }
 
     /** Each broker has its own token, and the other links are needed if the first broker is down. */

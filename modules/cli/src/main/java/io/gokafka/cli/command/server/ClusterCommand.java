@@ -22,6 +22,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.ManifestReader;
+import io.gokafka.launcher.local.ApiPort;
 import io.gokafka.launcher.local.LocalCluster;
 import io.gokafka.launcher.local.Node;
 import io.gokafka.launcher.local.Ports;
@@ -45,9 +46,9 @@ import org.jspecify.annotations.Nullable;
                 `cluster` waits for a slow broker as long as its process is running. If one broker stops, the others
                 keep running; Ctrl-C stops them all. `cluster` does not read `/etc/gokafka/gokafka.properties`.
 
-                Unless `object-store` is set, backups go to `backups` in the data directory. The default [schema
-                registry](docs/guides/schemas.md) port shifts with `--http-port`, and free ports are chosen if the
-                defaults are in use.
+                Unless `object-store` is set, backups go to `backups` in the data directory. The default ports of the
+                [schema registry](docs/guides/schemas.md) and the [REST API](docs/reference/rest-api.md) shift with
+                `--http-port`, and free ports are chosen if the defaults are in use.
 
                 `--apply` runs [`apply`](#apply) once the cluster is ready, and stops the cluster if it fails.
                 Credentials come from `GOKAFKA_COMMAND_CONFIG`, or from `client.properties` next to the `--config`
@@ -56,9 +57,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterCommand implements Command {
     private static final int MAX_BROKERS = 9;
     private static final int HTTP_PORT = 8080;
-
-    /** Confluent's port, 8081, is the second broker's HTTP port. */
-    private static final int REGISTRY_PORT = 18_081;
 
     @Parameter(names = "--brokers", order = 1, placeholder = "N", description = "Number of brokers, 1 to 9 (default 3)")
     private int brokers = 3;
@@ -105,6 +103,13 @@ public final class ClusterCommand implements Command {
             description = "First broker's schema registry port; 0 to disable (default 18081, or a free port)")
     private @Nullable Integer registryPort;
 
+    @Parameter(
+            names = "--rest-port",
+            order = 6,
+            placeholder = "PORT",
+            description = "First broker's REST API port; 0 to disable (default 28080, or a free port)")
+    private @Nullable Integer restPort;
+
     @Parameter(names = "--config", order = 7, placeholder = "FILE", description = "Configuration file for all brokers")
     private @Nullable Path config;
 
@@ -128,7 +133,9 @@ public final class ClusterCommand implements Command {
         Manifest manifest = applied == null ? null : ManifestReader.read(applied);
         config = config == null ? localClusterConfig() : config;
         Settings common = common(invocation.terminal());
-        List<Node> nodes = withRegistry(nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka")), common);
+        List<Node> nodes = nodes(common.get(PluginKeys.TRANSPORTS).contains("kafka"));
+        nodes = with(ApiPort.REGISTRY, registryPort, nodes, common);
+        nodes = with(ApiPort.REST, restPort, nodes, common);
         Path launcher = Launcher.find();
         Ports.check(nodes);
         LocalCluster cluster =
@@ -217,18 +224,18 @@ public final class ClusterCommand implements Command {
     }
 
     /** An explicit port must be free. Without one, the first free ports are used, so that a busy default does not prevent the start. */
-    private List<Node> withRegistry(List<Node> nodes, Settings common) {
-        if (registryPort == null) {
+    private List<Node> with(ApiPort api, @Nullable Integer port, List<Node> nodes, Settings common) {
+        if (port == null) {
             // Clusters with different HTTP ports start searching at different ports, because they may start at the same
             // time.
-            int wanted = REGISTRY_PORT + Math.floorMod(httpPort - HTTP_PORT, 1000);
-            return common.values().containsKey("registry-addr") ? nodes : Ports.withFreeRegistry(nodes, wanted);
+            int wanted = api.defaultPort() + Math.floorMod(httpPort - HTTP_PORT, 1000);
+            return common.values().containsKey(api.setting()) ? nodes : Ports.withFree(api, nodes, wanted);
         }
-        if (registryPort == 0) {
+        if (port == 0) {
             return nodes;
         }
-        checkPort("--registry-port", registryPort, 65_535 - brokers + 1);
-        return Ports.withRegistry(nodes, registryPort);
+        checkPort(api.flag(), port, 65_535 - brokers + 1);
+        return Ports.with(api, nodes, port);
     }
 
     private static void checkPort(String flag, int port, int highest) {

@@ -11,6 +11,7 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.launcher.local.ApiPort;
 import io.gokafka.launcher.local.Node;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -45,6 +46,13 @@ class ClusterBannerTest {
         assertFalse(banner.contains("bootstrap.servers"), banner);
     }
 
+    @Test
+    void showsTheAddressOfTheRestApi() {
+        String banner = banner(Optional.empty(), true);
+
+        assertTrue(banner.contains("\nREST API:       http://127.0.0.1:28080\n"), banner);
+    }
+
     private static String banner(Optional<HostPort> kafka, boolean isPlaintext) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
@@ -54,7 +62,7 @@ class ClusterBannerTest {
             throw CliException.failed("no cluster");
         };
         Invocation invocation = new Invocation(terminal, new Plain("", List.of()), offline, new StopSignal());
-        Node node = new Node("node1", at(9092), kafka, at(19092), at(8080), Path.of("data"));
+        Node node = new Node("node1", at(9092), kafka, at(19092), at(8080), Path.of("data"), Map.of(ApiPort.REST, at(28080)));
 
         new ClusterBanner(Path.of("bin/gokafka"), List.of(node), List.of(1L), "http://", isPlaintext)
                 .print(invocation, Optional.empty(), false);

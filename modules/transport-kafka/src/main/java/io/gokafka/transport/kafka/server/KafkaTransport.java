@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The running Kafka protocol listeners, which share one set of limits. Also closes idle connections. */
 public final class KafkaTransport implements Transport {
@@ -147,11 +148,13 @@ public final class KafkaTransport implements Transport {
     }
 
     @Override
-    public List<HostPort> anonymousKafkaAddresses() {
-        return acceptors.stream()
+    public List<HostPort> anonymousKafkaAddresses(List<HostPort> shared) {
+        Stream<HostPort> own = acceptors.stream()
                 .filter(each -> each.entrance().protocol() == Protocol.PLAINTEXT)
-                .map(Acceptor::bound)
-                .toList();
+                .map(Acceptor::bound);
+        Entrance first = acceptors.getFirst().entrance();
+        boolean adoptsAnonymous = first.protocol() == Protocol.PLAINTEXT && !first.security().isRequired();
+        return Stream.concat(own, adoptsAnonymous ? shared.stream() : Stream.empty()).toList();
     }
 
     @Override
