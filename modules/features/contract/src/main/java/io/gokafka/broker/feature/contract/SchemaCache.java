@@ -26,7 +26,8 @@ public final class SchemaCache {
     private final LinkedHashMap<Integer, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
-    private SchemaCache(SchemaFormats formats) {
+    /** A cache of its own. Features use {@link #of}. */
+    public SchemaCache(SchemaFormats formats) {
         this.formats = formats;
     }
 

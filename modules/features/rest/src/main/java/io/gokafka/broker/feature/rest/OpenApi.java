@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 
-/** Serves the API's description, which {@code OpenApiTest} checks against the routes and their responses. */
+/** Serves the API's description, which {@code JobRoutesTest} checks against the routes and their responses. */
 final class OpenApi {
     private OpenApi() {}
 
