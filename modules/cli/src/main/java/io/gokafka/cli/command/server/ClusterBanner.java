@@ -41,7 +41,10 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                         "http://" + nodes.get(i).http() + "/health/ready",
                         pids.get(i),
                         nodes.get(i).dataDirectory(),
-                        nodes.get(i).address(ApiPort.REGISTRY).map(address -> scheme + address).orElse("-")));
+                        nodes.get(i)
+                                .address(ApiPort.REGISTRY)
+                                .map(address -> scheme + address)
+                                .orElse("-")));
         String gokafka = shown(launcher);
         String first = "localhost:" + nodes.getFirst().grpc().port();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"

@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
                 keep running; Ctrl-C stops them all. `cluster` does not read `/etc/gokafka/gokafka.properties`.
 
                 Unless `object-store` is set, backups go to `backups` in the data directory. The default ports of the
-                [schema registry](docs/guides/schemas.md) and the [REST API](docs/reference/rest-api.md) shift with
-                `--http-port`, and free ports are chosen if the defaults are in use.
+                [schema registry](docs/guides/schemas.md) and the [REST API](docs/reference/http-api.md#the-rest-api)
+                shift with `--http-port`, and free ports are chosen if the defaults are in use.
 
                 `--apply` runs [`apply`](#apply) once the cluster is ready, and stops the cluster if it fails.
                 Credentials come from `GOKAFKA_COMMAND_CONFIG`, or from `client.properties` next to the `--config`

@@ -62,7 +62,8 @@ class ClusterBannerTest {
             throw CliException.failed("no cluster");
         };
         Invocation invocation = new Invocation(terminal, new Plain("", List.of()), offline, new StopSignal());
-        Node node = new Node("node1", at(9092), kafka, at(19092), at(8080), Path.of("data"), Map.of(ApiPort.REST, at(28080)));
+        Node node = new Node(
+                "node1", at(9092), kafka, at(19092), at(8080), Path.of("data"), Map.of(ApiPort.REST, at(28080)));
 
         new ClusterBanner(Path.of("bin/gokafka"), List.of(node), List.of(1L), "http://", isPlaintext)
                 .print(invocation, Optional.empty(), false);

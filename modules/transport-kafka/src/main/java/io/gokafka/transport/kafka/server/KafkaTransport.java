@@ -153,8 +153,10 @@ public final class KafkaTransport implements Transport {
                 .filter(each -> each.entrance().protocol() == Protocol.PLAINTEXT)
                 .map(Acceptor::bound);
         Entrance first = acceptors.getFirst().entrance();
-        boolean adoptsAnonymous = first.protocol() == Protocol.PLAINTEXT && !first.security().isRequired();
-        return Stream.concat(own, adoptsAnonymous ? shared.stream() : Stream.empty()).toList();
+        boolean adoptsAnonymous =
+                first.protocol() == Protocol.PLAINTEXT && !first.security().isRequired();
+        return Stream.concat(own, adoptsAnonymous ? shared.stream() : Stream.empty())
+                .toList();
     }
 
     @Override

@@ -79,7 +79,8 @@ final class DescribedClient implements AutoCloseable {
             request.setHeader(headers[i], headers[i + 1]);
         }
         Reply reply = send(request);
-        JsonObject operation = API.getAsJsonObject("paths").getAsJsonObject(route).getAsJsonObject("post");
+        JsonObject operation =
+                API.getAsJsonObject("paths").getAsJsonObject(route).getAsJsonObject("post");
         if (reply.status() < 300) {
             assertMatches(content(operation.getAsJsonObject("requestBody"), "application/json"), json);
         }
@@ -107,7 +108,8 @@ final class DescribedClient implements AutoCloseable {
         JsonObject response = resolve(listed);
         for (String name : reply.http().headers().map().keySet()) {
             if (name.toLowerCase(Locale.ROOT).startsWith("gokafka-")) {
-                assertTrue(response.getAsJsonObject("headers").keySet().stream().anyMatch(name::equalsIgnoreCase), name);
+                assertTrue(
+                        response.getAsJsonObject("headers").keySet().stream().anyMatch(name::equalsIgnoreCase), name);
             }
         }
         String type = reply.header("Content-Type").split(";", 2)[0];
