@@ -122,6 +122,19 @@ public final class DailyWorkIT {
     }
 
     @Test
+    void aUserIsToldThatAQueueExtendsRetentionAndWhatEndingThatDeletes() {
+        String topic = kafka.topic(1, Map.of("retention.ms", "86400000"));
+        assertHas(
+                "gokafka topics alter " + topic + " --config queue.retention.ms=0",
+                InProcessCommand.typing("", environment, "queues", "create", topic)
+                        .err());
+        write(topic, 0, -3 * DAY, -2 * DAY, 0);
+        assertHas(
+                "would delete about 2 records",
+                run("topics", "alter", topic, "--config", "queue.retention.ms=0", "--dry-run"));
+    }
+
+    @Test
     void emptyingADelayedTopicDeletesTheWaitingRecordsToo() {
         String topic = kafka.topic(1, Map.of("delivery.delay.ms", "1h", "message.timestamp.type", "LogAppendTime"));
         kafka.fill(topic, 0, 5);

@@ -46,6 +46,8 @@ public final class QueueSetup {
 
     private static final String MAX_BYTES = "max.message.bytes";
 
+    private static final String QUEUE_RETENTION = "queue.retention.ms";
+
     /** A dead letter has more headers than the original record, and is not compressed. */
     private static final long DEAD_LETTER_SIZE_FACTOR = 8;
 
@@ -154,6 +156,9 @@ public final class QueueSetup {
         Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
         Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
         warnAbout(jobs, ofJobs, partitions);
+        if (queue.isNew()) {
+            warnAboutRetention(jobs, ofJobs);
+        }
         long maxBytes = Math.clamp(
                 DEAD_LETTER_SIZE_FACTOR * Long.parseLong(ofJobs.getOrDefault(MAX_BYTES, "0")), MIN_BATCH, MAX_BATCH);
         var _ = ensure(
@@ -310,6 +315,16 @@ public final class QueueSetup {
         if (partitions.filter(wanted -> wanted != jobs.partitions().size()).isPresent()) {
             warnings.add("topic " + jobs.name() + " already exists and keeps its "
                     + Amounts.plural(jobs.partitions().size(), "partition"));
+        }
+    }
+
+    /** Whoever gave the topic its own retention may rely on it to erase records. Older brokers lack the setting, and do not wait. */
+    private void warnAboutRetention(Metadata.Topic jobs, Map<String, String> settings) {
+        if (!jobs.configs().getOrDefault("retention.ms", "-1").strip().equals("-1")
+                && settings.getOrDefault(QUEUE_RETENTION, "").equals("-1")) {
+            warnings.add("topic " + jobs.name() + " now keeps unfinished jobs beyond its retention.ms; if they must be"
+                    + " deleted in time, run: gokafka topics alter " + jobs.name() + " --config " + QUEUE_RETENTION
+                    + "=0");
         }
     }
 

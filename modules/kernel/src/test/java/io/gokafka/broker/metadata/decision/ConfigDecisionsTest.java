@@ -67,6 +67,15 @@ final class ConfigDecisionsTest {
     }
 
     @Test
+    void queueRetentionWaitsForTheUpgradeBecauseOlderBrokersWouldRejectWrites() {
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                refusal(set("queue.retention.ms", "0")).code());
+        given(new ClusterRecord.LevelRaised(FeatureLevel.REMOVALS));
+        assertEquals("0", after(false, set("queue.retention.ms", "0")).get("queue.retention.ms"));
+    }
+
+    @Test
     void settingsThatAreNotNamedStayAsTheyAre() {
         assertEquals(
                 Map.of("retention.ms", "7000", "retention.bytes", "1"),

@@ -114,6 +114,15 @@ final class PrefixLimitsTest {
     }
 
     @Test
+    void retentionWaitsForQueuesOnlyUpToTheLowestLimit() {
+        limit(prefix, MAX_RETENTION, 8 * DAY);
+        limit(orders, MAX_RETENTION, 9 * DAY);
+
+        assertEquals(8 * DAY, kernel.metadata().image().maxRetentionMillis(orders));
+        assertEquals(Long.MAX_VALUE, kernel.metadata().image().maxRetentionMillis("other"));
+    }
+
+    @Test
     void retentionIsLimitedHoweverItIsSet() {
         limit(prefix, MAX_RETENTION, 8 * DAY);
         ask(topic(orders, 1));
