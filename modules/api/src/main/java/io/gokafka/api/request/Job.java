@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record Job(String receipt, String topic, int partition, Record record, int deliveryCount, Duration lock) {
     /** The bytes in the key, value and headers, which count against a consumer quota. */
     public long sizeInBytes() {
+        return sizeOf(record);
+    }
+
+    /** The bytes in a record's key, value and headers. */
+    public static long sizeOf(Record record) {
         return length(record.key())
                 + length(record.value())
                 + record.headers().stream()

@@ -27,7 +27,8 @@ public record MeasureQueues(List<Queue> queues) implements InternalRequest<Measu
     /**
      * A share group in one partition, with the epoch and the start offset of its stored state.
      *
-     * @param hasDeadLetters makes the leader load the state and write the dead letters, even when the group has no members
+     * @param hasDeadLetters makes the leader load the state even when the group has no members, to write its dead letters or expire its
+     *     stored locks
      */
     public record Queue(ShareState.Key key, long epoch, long startOffset, boolean hasDeadLetters) {}
 

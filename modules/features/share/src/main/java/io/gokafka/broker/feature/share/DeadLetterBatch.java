@@ -65,10 +65,12 @@ final class DeadLetterBatch {
     }
 
     /** Adds the dead letter for a range's first record, whose copy does not fit in the dead-letter topic. */
-    void addTooLarge(Range range, MemoryBudget reads) {
+    void addTooLarge(Range range, boolean hasRoomForReason, MemoryBudget reads) {
         long offset = range.firstOffset();
         OptionalLong timestamp = originals(List.of(range), 0, reads).timestampAt(offset);
-        add(range, offset, letter(range, offset, timestamp).withoutCopy(Optional.of("too large"), now));
+        // A topic that takes only small records may have no room for a long reason either.
+        Range brief = hasRoomForReason ? range : new Range(offset, offset, range.stage(), range.deliveryCount(), 0);
+        add(range, offset, letter(brief, offset, timestamp).withoutCopy(Optional.of("too large"), now));
     }
 
     private DeadRecords originals(List<Range> ranges, int maxBytes, MemoryBudget reads) {
@@ -86,7 +88,6 @@ final class DeadLetterBatch {
         return builder.build();
     }
 
-    /** The messages match Kafka's, because programs may compare them. */
     private DeadLetter letter(Range range, long offset, OptionalLong recordTimestamp) {
         return new DeadLetter(
                 queue.key().group(),
@@ -95,14 +96,19 @@ final class DeadLetterBatch {
                 Optional.of(queue.key().topicId()),
                 recordTimestamp,
                 range.deliveryCount(),
-                range.stage() == Stage.REJECTED
-                        ? "Offset rejected by client."
-                        : "Offset delivery count exceeded the threshold.");
+                range.reason().isEmpty() ? causeOf(range) : range.reason());
+    }
+
+    /** The messages match Kafka's, because programs may compare them. */
+    private static String causeOf(Range range) {
+        return range.stage() == Stage.REJECTED
+                ? "Offset rejected by client."
+                : "Offset delivery count exceeded the threshold.";
     }
 
     private void add(Range range, long offset, Record letter) {
         Record fitted = target.fit(letter, schemas);
         builder.append(now, fitted.key(), fitted.value(), fitted.headers());
-        included.add(new Range(offset, offset, range.stage(), range.deliveryCount(), 0));
+        included.add(range.between(offset, offset));
     }
 }

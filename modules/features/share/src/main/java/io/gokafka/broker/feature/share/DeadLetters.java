@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Settlement;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.write.AppendCheck;
@@ -37,6 +38,9 @@ final class DeadLetters {
 
     /** A copy is on the heap as a record, in a buffer that doubles, and in the request to another broker. */
     private static final int COPIES = 4;
+
+    /** The size of a dead letter with the longest reason, in bytes. */
+    private static final int ROOM_FOR_REASON = 1_000 + 3 * Settlement.MAX_REASON;
 
     /** A queue yields its thread after this many batches. */
     private static final int MAX_BATCHES = 50;
@@ -144,7 +148,7 @@ final class DeadLetters {
         }
         DeadLetterBatch letter =
                 new DeadLetterBatch(queue, target, schemas, services.clock().millis());
-        letter.addTooLarge(waiting.getFirst(), services.reads());
+        letter.addTooLarge(waiting.getFirst(), largestCopy(target) >= ROOM_FOR_REASON, services.reads());
         List<Range> written = produce(queue, target.topic(), letter);
         warn(
                 queue,

@@ -1,16 +1,22 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.common.memory.Reservation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The records that one fetch has acquired from one queue, with their batches. Single-threaded. */
 final class Delivery {
     private final Claim claim;
     private final List<AcquiredBatches.Run> runs = new ArrayList<>();
+    private final Map<Long, Record> unpacked = new HashMap<>();
+    private final List<Reservation> reservations = new ArrayList<>();
     private long keptUpTo = -1;
     private int bytes;
 
@@ -52,9 +58,32 @@ final class Delivery {
 
     /** Keeps an on-heap batch. The delivery takes over closing the reservation. */
     void keep(RecordBatch batch, Reservation memory) {
+        if (claim.holder() instanceof Holder.ByReceipt) {
+            keep(JobWindow.recordsOf(batch), memory);
+            return;
+        }
         bytes += batch.sizeInBytes();
         runs.add(new AcquiredBatches.Run(
                 new AcquiredBatches.InHeap(LogSlice.of(batch.buffer()), memory), 0, batch.sizeInBytes()));
+    }
+
+    /** Keeps unpacked records, of which the claim may hold only some. The delivery takes over closing the reservation. */
+    void keep(List<Record> records, Reservation memory) {
+        reservations.add(memory);
+        for (Record record : records) {
+            unpacked.put(record.offset(), record);
+            bytes += (int) JobWindow.sizeOf(record);
+        }
+    }
+
+    /** Empty if the record could not be decoded. */
+    Optional<Record> recordAt(long offset) {
+        return Optional.ofNullable(unpacked.get(offset));
+    }
+
+    /** Frees the memory of the unpacked records. */
+    void close() {
+        reservations.forEach(Reservation::close);
     }
 
     private void add(AcquiredBatches.Run batch) {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.feature.share.SharePartition.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -37,9 +38,12 @@ interface Dispatcher {
     /** Called when a member's session ends. */
     default void left(String member) {}
 
-    /** What must be stored before a member can rely on its locks on these offsets. */
-    default List<Range> toStore(Supplier<List<KeyLines.Run>> offsets) {
-        return List.of();
+    /** What must be stored before a worker can rely on its locks on these offsets. */
+    List<Range> toStore(Supplier<List<KeyLines.Run>> offsets);
+
+    /** The generation of a job that is neither locked, dead nor finished. */
+    default OptionalInt waitingGeneration(long offset) {
+        return records().inspect(partition -> partition.waitingGeneration(offset));
     }
 
     /** Called once a change is durable on a majority. */
@@ -55,5 +59,5 @@ interface Dispatcher {
     }
 
     /** Frees the memory. Idempotent. */
-    default void close() {}
+    void close();
 }

@@ -146,10 +146,9 @@ final class FetchAttempt {
     /** Checks each partition once, and returns whether there is anything to respond with. */
     private boolean scan() throws InterruptedException {
         ShareGroupConfig config = session.config();
-        long maxRecords = config.isOrderedByKey()
-                ? Math.min(request.maxRecords(), session.pace().maxJobs(services.nanos(), config.recordLockDuration()))
-                : request.maxRecords();
-        long records = maxRecords;
+        boolean isPoll = request.mode() != ShareFetch.AcquireMode.RECORD_LIMIT;
+        long paced = pacedLimit(config, isPoll);
+        long count = 0;
         int bytes = request.maxBytes();
         boolean hasRecords = false;
         boolean hasFailed = false;
@@ -157,18 +156,21 @@ final class FetchAttempt {
             part.failure = null;
             try {
                 Optional<ShareQueue> queue = queueOf(part);
-                if (queue.isPresent() && records > 0 && (bytes > 0 || !hasRecords)) {
-                    boolean isExact = request.mode() == ShareFetch.AcquireMode.RECORD_LIMIT;
-                    Delivery delivery = new Delivery(new Claim(request.member(), (int) records, isExact));
+                if (queue.isPresent() && count < Math.min(request.maxRecords(), paced) && (bytes > 0 || !hasRecords)) {
+                    Delivery delivery = new Delivery(new Claim(
+                            new Holder.Member(request.member(), isPoll),
+                            request.maxRecords() - count,
+                            request.mode() != ShareFetch.AcquireMode.BATCH_OPTIMIZED,
+                            paced - count));
                     part.delivery = delivery;
                     queue.get().acquire(delivery, bytes, !hasRecords);
-                    records -= delivery.claim().count();
+                    count += delivery.claim().count();
                     bytes -= delivery.bytes();
                     if (!hasRecords && !delivery.isEmpty()) {
                         hasRecords = true;
                         session.giveTurn(part.entry);
                     }
-                } else if (config.isOrderedByKey()) {
+                } else {
                     // A partition that is waiting for its turn has not stalled.
                     queue.ifPresent(waiting -> waiting.noteFetch(request.member()));
                 }
@@ -178,10 +180,21 @@ final class FetchAttempt {
                 hasFailed |= !(e instanceof RequestException failed && failed.code() == ErrorCode.STORAGE_ERROR);
             }
         }
-        if (hasRecords && config.isOrderedByKey()) {
-            session.pace().took(maxRecords - records, services.nanos());
+        if (hasRecords) {
+            session.pace().took(count, services.nanos(), isPoll);
         }
         return hasRecords || hasFailed;
+    }
+
+    /** A probe could make an ordered queue's handover wait in vain, and its keys would then wait for their locks to expire. */
+    private long pacedLimit(ShareGroupConfig config, boolean isPoll) {
+        if (isPoll) {
+            return session.pace()
+                    .maxJobsOfPoll(services.nanos(), config.recordLockDuration(), !config.isOrderedByKey());
+        }
+        return config.isOrderedByKey()
+                ? session.pace().maxJobs(services.nanos(), config.recordLockDuration())
+                : Long.MAX_VALUE;
     }
 
     /** Empty while the queue is being loaded. */

@@ -32,15 +32,15 @@ final class GuardedPartition {
     }
 
     /**
-     * Whether records may be {@linkplain SharePartition#isInUse in use}. Does not wait for the lock, because it is called on a Raft group's
+     * Whether {@link SharePartition#needsThisLeader} may be true. Does not wait for the lock, because it is called on a Raft group's
      * thread.
      */
-    boolean mayBeInUse() {
+    boolean mayNeedThisLeader() {
         if (!lock.tryLock()) {
             return true;
         }
         try {
-            return records.isInUse();
+            return records.needsThisLeader();
         } finally {
             lock.unlock();
         }

@@ -1,9 +1,9 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.record.FilteredBatch;
+import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.broker.partition.read.Decompression;
@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the keys and individual jobs of an ordered queue. Only for the fetch that holds the queue's read lock. Fails like {@link
+ * Reads individual jobs, and the keys of an ordered queue. Only for the fetch that holds the queue's read lock. Fails like {@link
  * PartitionReader#find}.
  */
 final class JobReader {
@@ -143,12 +143,7 @@ final class JobReader {
         if (read.baseOffset() > wanted.getFirst()) {
             return new Deleted(read.baseOffset() - 1);
         }
-        // A batch from tiered storage would keep its entire download on the heap.
-        RecordBatch batch = RecordBatches.in(ByteBuffer.allocate(read.sizeInBytes())
-                        .put(read.buffer())
-                        .flip())
-                .iterator()
-                .next();
+        RecordBatch batch = copyOf(read);
         return Decompression.withRecords(batch, records -> {
             cache.offer(owner, batch, records);
             return select(batch, records, wanted, maxBytes);
@@ -180,6 +175,47 @@ final class JobReader {
         return kept.isEmpty()
                 ? new Deleted(batch.lastOffset())
                 : new Found(kept.stream().map(RawRecord::offset).toList(), FilteredBatch.only(batch, kept));
+    }
+
+    /** A cached batch from tiered storage would keep its entire download on the heap. */
+    private static RecordBatch copyOf(RecordBatch read) {
+        return RecordBatch.at(
+                ByteBuffer.allocate(read.sizeInBytes()).put(read.buffer()).flip());
+    }
+
+    /** Reads the log into a window, until the window is full or one read is used up. */
+    void fill(JobWindow window) {
+        Optional<BatchCache.Unpacked> cached = cache.find(owner, window.from());
+        if (cached.isPresent()) {
+            window.add(cached.get().batch(), cached.get().from(window.from()));
+            return;
+        }
+        try (StoredBatches stored = reader.find(window.from(), window.bytesToRead(), isolation);
+                LoadedBatches loaded = stored.load(memory)) {
+            AbortedBatches aborted = new AbortedBatches(stored.aborted());
+            for (RecordBatch batch : loaded.batches()) {
+                boolean isAborted = aborted.contains(batch); // must see the markers too
+                if (window.isFull()) {
+                    break;
+                } else if (batch.takesOffsets() && (isAborted || batch.isControl())) {
+                    window.skip(batch);
+                } else if (batch.takesOffsets()) {
+                    unpack(copyOf(batch), window);
+                }
+            }
+        }
+    }
+
+    private void unpack(RecordBatch batch, JobWindow window) {
+        try {
+            var _ = Decompression.withRecords(batch, records -> {
+                cache.offer(owner, batch, records);
+                window.add(batch, records);
+                return true;
+            });
+        } catch (InvalidBatchException _) {
+            window.addUnreadable(batch);
+        }
     }
 
     /** Frees the cached batches. Any thread may call this method. */

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -36,7 +36,6 @@ final class KeyDispatcher implements Dispatcher {
     private final JobReader reader;
     private final KeyOrder order;
     private final GuardedPartition records;
-    private final BooleanSupplier isBusy;
     private final WorkerShares workers = new WorkerShares();
     private int counted;
     private boolean isClosed;
@@ -58,8 +57,6 @@ final class KeyDispatcher implements Dispatcher {
                 .gaps(state.key().topicId(), state.key().partition());
         this.order = new KeyOrder(state, gaps, clock.get());
         this.records = new GuardedPartition(order.partition());
-        this.isBusy = records::mayBeInUse;
-        handover.add(isBusy);
     }
 
     @Override
@@ -71,9 +68,8 @@ final class KeyDispatcher implements Dispatcher {
     public boolean hasWork(Moment now) {
         skipDeleted(now);
         long end = log.end(isolation);
-        return !handover.isClosing()
-                && records.inspect(partition -> partition.nextOffset(end, now).isPresent()
-                        || nextRead(end, now).isPresent());
+        return records.inspect(partition ->
+                partition.nextOffset(end, now).isPresent() || nextRead(end, now).isPresent());
     }
 
     @Override
@@ -87,8 +83,10 @@ final class KeyDispatcher implements Dispatcher {
         }
         readAhead();
         deliver(wanted, delivery, maxBytes, mayExceed);
-        records.update(
-                _ -> workers.took(delivery.claim().member(), delivery.claim().count()));
+        delivery.claim()
+                .member()
+                .ifPresent(member -> records.update(
+                        _ -> workers.took(member, delivery.claim().count())));
         return false;
     }
 
@@ -139,7 +137,10 @@ final class KeyDispatcher implements Dispatcher {
         long end = log.end(isolation);
         int maxLocks = now.config().maxRecordLocks();
         return records.inspect(partition -> {
-            long share = workers.share(claim.member(), Math.min(order.lines().lines(), maxLocks));
+            // A worker without a session asks only for what it can start.
+            long share = claim.member()
+                    .map(member -> workers.share(member, Math.min(order.lines().lines(), maxLocks)))
+                    .orElse(claim.wanted());
             return partition.available(
                     start, end, Math.min(Math.min(share, claim.wanted()), maxLocks - partition.locked()));
         });
@@ -211,6 +212,11 @@ final class KeyDispatcher implements Dispatcher {
     }
 
     @Override
+    public OptionalInt waitingGeneration(long offset) {
+        return records.inspect(_ -> order.waitingGeneration(offset));
+    }
+
+    @Override
     public void stored(SharePartition.Change stored) {
         change(now -> {
             order.partition().stored(stored);
@@ -242,7 +248,6 @@ final class KeyDispatcher implements Dispatcher {
 
     @Override
     public void close() {
-        handover.remove(isBusy);
         change(_ -> isClosed = true);
         reader.close();
     }

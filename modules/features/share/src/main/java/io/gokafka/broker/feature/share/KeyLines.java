@@ -111,6 +111,10 @@ final class KeyLines {
         return taken;
     }
 
+    boolean has(OptionalLong key) {
+        return byKey.containsKey(key);
+    }
+
     /** Whether some line's first job lies between two offsets. */
     boolean hasFirstJobIn(long first, long last) {
         return !byFirstJob.subMap(first, true, last, true).isEmpty();

@@ -4,11 +4,13 @@ import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.broker.clock.ClusterClock;
 import io.gokafka.broker.feature.share.OffsetRanges.Span;
 import io.gokafka.broker.feature.share.SharePartition.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -17,7 +19,10 @@ import java.util.OptionalLong;
  */
 final class KeyOrder {
     /** A stored lock lasts this much longer, because the next leader's clock may be ahead. */
-    static final Duration CLOCK_MARGIN = Duration.ofSeconds(2);
+    static final Duration CLOCK_MARGIN = ClusterClock.MAX_SKEW;
+
+    /** How often to check whether a deleted job is still held by a receipt. */
+    private static final long RECHECK_NANOS = Duration.ofMillis(100).toNanos();
 
     /** A record to deliver, with the hash of its key. */
     record Job(long offset, OptionalLong key) {}
@@ -29,8 +34,12 @@ final class KeyOrder {
      */
     record Stretch(long last, List<Job> jobs, boolean isGapExpired) {}
 
-    /** What earlier leaders stored about a job. One that is not due is either in its retry backoff or held by a worker. */
-    private record Past(int deliveries, long dueNanos) {}
+    /**
+     * What earlier leaders stored about a job. One that is not due is either in its retry backoff or held by a member.
+     *
+     * @param isAdmitted whether the partition already has the job, because a receipt holds it and may settle it before its key is read
+     */
+    private record Past(int deliveries, int generation, long dueNanos, boolean isAdmitted) {}
 
     private final SharePartition partition;
     private final KeyLines lines = new KeyLines();
@@ -52,19 +61,27 @@ final class KeyOrder {
     KeyOrder(ShareState state, List<OffsetGap> gaps, Moment now) {
         Duration lock = now.config().recordLockDuration().plus(CLOCK_MARGIN);
         long longest = Math.max(lock.toMillis(), now.config().maxRetryBackoff().toMillis());
-        List<Range> dead = new ArrayList<>();
+        List<Range> admitted = new ArrayList<>();
         for (Range range : state.ranges()) {
             if (range.stage() == Stage.AVAILABLE) {
                 Duration left = Duration.ofMillis(Math.clamp(range.dueTime() - now.millis(), 0, longest));
                 withheld.put(
                         range.firstOffset(),
                         range.lastOffset(),
-                        new Past(range.deliveryCount(), now.nanos() + left.toNanos()));
-            } else {
-                dead.add(range);
+                        new Past(
+                                range.deliveryCount(),
+                                range.generation(),
+                                now.nanos() + left.toNanos(),
+                                range.isLocked()));
+            }
+            if (range.stage() != Stage.AVAILABLE || range.isLocked()) {
+                admitted.add(range);
             }
         }
-        withheld.put(Math.min(state.endOffset(), Long.MAX_VALUE - 1), Long.MAX_VALUE - 1, new Past(0, now.nanos()));
+        withheld.put(
+                Math.min(state.endOffset(), Long.MAX_VALUE - 1),
+                Long.MAX_VALUE - 1,
+                new Past(0, 0, now.nanos(), false));
         earlierLocksEnd = now.nanos() + lock.toNanos();
         readsAgainAt = now.nanos();
         // With this end, the partition treats no offset as new.
@@ -74,7 +91,7 @@ final class KeyOrder {
                         state.epoch(),
                         state.term(),
                         Long.MAX_VALUE,
-                        dead,
+                        admitted,
                         state.retried(),
                         state.dead(),
                         state.dropped(),
@@ -115,7 +132,9 @@ final class KeyOrder {
                 }
                 if (job.offset == firstUnread()) {
                     readUpTo = job.offset + 1;
-                    if (lines.add(job.offset, job.key)) {
+                    // A job that was received before the queue became ordered cannot wait behind others.
+                    boolean isOutOfTurn = lines.has(job.key) && isAdmitted(job.offset);
+                    if (lines.add(job.offset, isOutOfTurn ? OptionalLong.empty() : job.key)) {
                         admit(job.offset, now);
                     }
                 }
@@ -132,7 +151,9 @@ final class KeyOrder {
      */
     private boolean passGap(long last, boolean isExpired, Moment now) {
         for (Span<Past> span : withheld.within(readUpTo, last)) {
-            long held = Math.min(span.value().dueNanos - now.nanos(), earlierLocksEnd - now.nanos());
+            long held = span.value().isAdmitted
+                    ? RECHECK_NANOS
+                    : Math.min(span.value().dueNanos - now.nanos(), earlierLocksEnd - now.nanos());
             if (held > 0) {
                 readsAgainAt = now.nanos() + held;
                 return false;
@@ -150,7 +171,22 @@ final class KeyOrder {
 
     private void admit(long offset, Moment now) {
         Past past = withheld.remove(offset, offset).getFirst().value();
-        partition.admit(offset, past.deliveries, past.dueNanos, now);
+        if (!past.isAdmitted) {
+            partition.admit(offset, past.deliveries, past.generation, past.dueNanos, now);
+        }
+    }
+
+    private boolean isAdmitted(long offset) {
+        return withheld.within(offset, offset).getFirst().value().isAdmitted;
+    }
+
+    /** The generation of a job that is waiting for its turn or for a worker. */
+    OptionalInt waitingGeneration(long offset) {
+        return withheld.within(offset, offset).stream()
+                .filter(span -> !span.value().isAdmitted)
+                .map(span -> OptionalInt.of(span.value().generation))
+                .findFirst()
+                .orElseGet(() -> partition.waitingGeneration(offset));
     }
 
     /**
@@ -176,7 +212,7 @@ final class KeyOrder {
      */
     List<Range> toStore(List<KeyLines.Run> held, Moment now) {
         List<Range> ranges = new ArrayList<>();
-        held.forEach(run -> ranges.addAll(partition.locksAsPauses(run.first(), run.last(), CLOCK_MARGIN, now)));
+        held.forEach(run -> ranges.addAll(partition.locksToStore(run.first(), run.last(), now)));
         if (!ranges.isEmpty()) {
             gone.all().forEach(span -> ranges.add(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0)));
         }
@@ -188,6 +224,7 @@ final class KeyOrder {
         for (Range range : change.ranges()) {
             if (range.stage() != Stage.AVAILABLE) {
                 var _ = gone.remove(range.firstOffset(), range.lastOffset());
+                var _ = withheld.remove(range.firstOffset(), range.lastOffset());
                 lines.finish(range.firstOffset(), range.lastOffset()).forEach(next -> admit(next, now));
             }
         }

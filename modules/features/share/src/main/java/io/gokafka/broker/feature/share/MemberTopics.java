@@ -53,7 +53,41 @@ final class MemberTopics {
         return ShareServices.key(group, topic, name.partition());
     }
 
-    private void checkRight(String topic) {
+    /**
+     * The existing topics of a queue, for a worker that does not subscribe to any.
+     *
+     * @throws RequestException if there are none, or the worker may not read all of them
+     */
+    List<UUID> ofQueue() {
+        List<String> listed = listedTopics();
+        if (listed.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_GROUP,
+                    "queue '" + Printable.text(group) + "' does not exist or lists no topics;"
+                            + " create or complete it with 'gokafka queues create NAME --topic TOPIC'");
+        }
+        listed.forEach(this::checkRight);
+        List<UUID> topics = listed.stream()
+                .flatMap(name -> services.image().topic(name).stream())
+                .map(ClusterImage.Topic::id)
+                .toList();
+        return topics.isEmpty() ? List.of(services.topic(listed.getFirst()).id()) : topics;
+    }
+
+    /** Throws unless the client may still read the group and these topics. */
+    void checkMayReceive(List<UUID> topics) {
+        Optional<Failure> rejection = client.session()
+                .ended()
+                .map(why -> Failure.of(ErrorCode.SESSION_ENDED, "the session has ended: " + why))
+                .or(() -> check(Right.group(Operation.READ, group)));
+        if (rejection.isPresent()) {
+            throw rejection.get().toException();
+        }
+        topics.forEach(id -> services.image().topic(id).ifPresent(topic -> checkRight(topic.name())));
+    }
+
+    /** Throws {@code TOPIC_DENIED}. */
+    void checkRight(String topic) {
         Optional<Failure> rejection = verdicts.computeIfAbsent(
                 topic, _ -> check(Right.topic(Operation.READ, topic)).or(() -> checkDeadLetters(topic)));
         if (rejection.isPresent()) {

@@ -64,8 +64,18 @@ final class QueueImport {
         return positionOf(new StoredShare(state, new StoredShare.Origin(0, 0)).toState());
     }
 
+    /** Receipts are not valid in another cluster, so a job that one holds is available there. */
     static Position positionOf(ShareState state) {
-        return new Position(state.endOffset(), state.ranges());
+        return new Position(
+                state.endOffset(),
+                state.ranges().stream()
+                        .map(range -> new Range(
+                                range.firstOffset(),
+                                range.lastOffset(),
+                                range.stage(),
+                                range.isLocked() ? range.deliveryCount() - 1 : range.deliveryCount(),
+                                range.isLocked() ? 0 : range.dueTime()))
+                        .toList());
     }
 
     /**

@@ -127,8 +127,8 @@ final class QueueMeter {
 
     private void ask(BrokerId leader, List<ShareState> states, Map<ShareState.Key, Measure> into) {
         List<MeasureQueues.Queue> wanted = states.stream()
-                .map(state -> new MeasureQueues.Queue(
-                        state.key(), state.epoch(), state.startOffset(), deadPending(state) > 0))
+                .map(state ->
+                        new MeasureQueues.Queue(state.key(), state.epoch(), state.startOffset(), needsLeader(state)))
                 .toList();
         try {
             List<Measure> measures = services.kernel()
@@ -141,6 +141,11 @@ final class QueueMeter {
         } catch (RequestException | InterruptedException _) {
             // The statistics are reported as unknown.
         }
+    }
+
+    /** Dead letters are written, and stored locks are counted and expire, only in a loaded queue. */
+    private static boolean needsLeader(ShareState state) {
+        return state.ranges().stream().anyMatch(range -> range.stage() != Stage.AVAILABLE || range.isLocked());
     }
 
     static long deadPending(ShareState state) {
@@ -209,8 +214,9 @@ final class QueueMeter {
         try {
             LocalPartition partition = services.led(key.topicId(), key.partition());
             PartitionReader reader = partition.reader();
+            queues.find(key).filter(queue -> queue.epoch() < wanted.epoch()).ifPresent(ShareQueue::close);
             if (wanted.hasDeadLetters()) {
-                queues.resume(key);
+                var _ = queues.use(key, false);
             }
             Isolation isolation =
                     services.settings().configOf(services.image(), key.group()).isolation();

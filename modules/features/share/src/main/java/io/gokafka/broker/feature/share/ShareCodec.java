@@ -27,6 +27,16 @@ final class ShareCodec {
     private static final int WRITTEN_WITH_LOSSES = 6;
     private static final int IMPORTED = 7;
     private static final int IMPORTED_WITH_TERM = 8;
+    private static final int WRITTEN_WITH_RECEIPTS = 9;
+
+    /** The oldest snapshot format. */
+    static final int FIRST_IMAGE = 1;
+
+    /** Adds the counts of dropped and expired records. */
+    static final int IMAGE_WITH_LOSSES = 2;
+
+    /** Adds generations, locks and reasons. */
+    static final int IMAGE_WITH_RECEIPTS = 3;
 
     /** A stage is stored as its index in this list. */
     private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
@@ -41,13 +51,14 @@ final class ShareCodec {
                 yield OPENED;
             }
             case ShareRecord.Written(Write w) -> {
-                write(write(out, w.key()).number(w.epoch()).number(w.term()), w.ranges());
+                boolean hasReceipts = hasReceipts(w.ranges());
+                write(write(out, w.key()).number(w.epoch()).number(w.term()), w.ranges(), hasReceipts);
                 out.number(w.retried()).number(w.dead());
-                if (w.dropped() == 0 && w.expired() == 0) {
+                if (w.dropped() == 0 && w.expired() == 0 && !hasReceipts) {
                     yield WRITTEN;
                 }
                 out.number(w.dropped()).number(w.expired());
-                yield WRITTEN_WITH_LOSSES;
+                yield hasReceipts ? WRITTEN_WITH_RECEIPTS : WRITTEN_WITH_LOSSES;
             }
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> {
                 write(write(out, key).number(start), origin);
@@ -72,7 +83,7 @@ final class ShareCodec {
                 yield GROUP_DELETED;
             }
         };
-        FeatureLevel needs = type == IMPORTED_WITH_TERM ? FeatureLevel.REMOVALS : FeatureLevel.BASE;
+        FeatureLevel needs = type >= IMPORTED_WITH_TERM ? FeatureLevel.REMOVALS : FeatureLevel.BASE;
         return new StateRecord(new byte[] {(byte) type}, out.toBytes(), needs);
     }
 
@@ -87,12 +98,12 @@ final class ShareCodec {
             case WRITTEN ->
                 new ShareRecord.Written(
                         new Write(key(in), in.number(), in.number(), ranges(in), in.number(), in.number(), 0, 0));
-            case WRITTEN_WITH_LOSSES ->
+            case WRITTEN_WITH_LOSSES, WRITTEN_WITH_RECEIPTS ->
                 new ShareRecord.Written(new Write(
                         key(in),
                         in.number(),
                         in.number(),
-                        ranges(in),
+                        ranges(in, type[0] == WRITTEN_WITH_RECEIPTS),
                         in.number(),
                         in.number(),
                         in.number(),
@@ -111,30 +122,44 @@ final class ShareCodec {
         return record;
     }
 
-    /** Writes a state without its group. */
-    static void write(ByteWriter out, StoredShare share) {
+    static boolean hasReceipts(ShareState state) {
+        return !state.ended().isEmpty() || hasReceipts(state.ranges());
+    }
+
+    private static boolean hasReceipts(List<Range> ranges) {
+        return ranges.stream().anyMatch(range -> range.generation() > 0);
+    }
+
+    /** Writes a state without its group, in a snapshot format from {@link #IMAGE_WITH_LOSSES} on. */
+    static void write(ByteWriter out, StoredShare share, int format) {
         ShareState state = share.toState();
+        boolean withReceipts = format >= IMAGE_WITH_RECEIPTS;
         write(out, state.key().topicId()).number(state.key().partition());
-        write(out.number(state.epoch()).number(state.term()).number(state.endOffset()), state.ranges());
+        write(out.number(state.epoch()).number(state.term()).number(state.endOffset()), state.ranges(), withReceipts);
         out.number(state.retried()).number(state.dead());
         out.number(state.dropped()).number(state.expired());
+        if (withReceipts) {
+            write(out, state.ended(), true);
+        }
         write(out, share.origin());
     }
 
-    static StoredShare share(ByteReader in, String group, boolean withLosses) {
+    static StoredShare share(ByteReader in, String group, int format) {
         ShareState.Key key = new ShareState.Key(group, uuid(in), in.integer());
+        boolean withLosses = format >= IMAGE_WITH_LOSSES;
+        boolean withReceipts = format >= IMAGE_WITH_RECEIPTS;
         return new StoredShare(
                 new ShareState(
                         key,
                         in.number(),
                         in.number(),
                         in.number(),
-                        ranges(in),
+                        ranges(in, withReceipts),
                         in.number(),
                         in.number(),
                         withLosses ? in.number() : 0,
                         withLosses ? in.number() : 0,
-                        List.of()),
+                        withReceipts ? ranges(in, true) : List.of()),
                 origin(in));
     }
 
@@ -146,11 +171,11 @@ final class ShareCodec {
         return new ShareState.Key(in.text(), uuid(in), in.integer());
     }
 
-    private static ByteWriter write(ByteWriter out, UUID id) {
+    static ByteWriter write(ByteWriter out, UUID id) {
         return out.number(id.getMostSignificantBits()).number(id.getLeastSignificantBits());
     }
 
-    private static UUID uuid(ByteReader in) {
+    static UUID uuid(ByteReader in) {
         return new UUID(in.number(), in.number());
     }
 
@@ -162,8 +187,13 @@ final class ShareCodec {
         return new Origin(in.number(), in.integer());
     }
 
-    /** Offsets are deltas from the previous range, which are usually small. */
+    /** Writes ranges without what concerns receipts, which only the cluster that issued them accepts. */
     static void write(ByteWriter out, List<Range> ranges) {
+        write(out, ranges, false);
+    }
+
+    /** Offsets are deltas from the previous range, which are usually small. */
+    private static void write(ByteWriter out, List<Range> ranges, boolean withReceipts) {
         out.number(ranges.size());
         long previous = 0;
         for (Range range : ranges) {
@@ -171,17 +201,32 @@ final class ShareCodec {
             out.number(STAGES.indexOf(range.stage()))
                     .number(range.deliveryCount())
                     .number(range.dueTime());
+            if (withReceipts) {
+                out.number(range.generation()).number(range.isLocked() ? 1 : 0).text(range.reason());
+            }
             previous = range.lastOffset();
         }
     }
 
     static List<Range> ranges(ByteReader in) {
+        return ranges(in, false);
+    }
+
+    private static List<Range> ranges(ByteReader in, boolean withReceipts) {
         List<Range> ranges = new ArrayList<>();
         long previous = 0;
         for (int left = in.length(); left > 0; left--) {
             long first = previous + in.number();
             previous = first + in.number();
-            ranges.add(new Range(first, previous, STAGES.get(in.integer()), in.integer(), in.number()));
+            ranges.add(new Range(
+                    first,
+                    previous,
+                    STAGES.get(in.integer()),
+                    in.integer(),
+                    in.number(),
+                    withReceipts ? in.integer() : 0,
+                    withReceipts && in.integer() == 1,
+                    withReceipts ? in.text() : ""));
         }
         return ranges;
     }

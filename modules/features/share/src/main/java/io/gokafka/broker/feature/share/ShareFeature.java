@@ -124,6 +124,9 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
         new ShareStateHandlers(coordinators).addTo(router);
         new ShareSessionHandler(services, sessions, queues).addTo(router);
         offsets.addTo(router);
+        LockKeeper locks = new LockKeeper(services, sessions, queues);
+        locks.addTo(router);
+        installJobs(context, services, queues, fair);
         router.addBlocking(MeasureQueues.class, (request, _) -> meter.measure(request));
         router.addBlocking(DescribeQueues.class, (request, _) -> upkeep.queues(request.maxBytes()));
         router.add(
@@ -136,6 +139,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
         context.addJob(Worker.whileActive("share-locks", TICK_INTERVAL, queues.activity(), () -> {
             sessions.expire(services.nanos());
             queues.tick();
+            locks.tick();
             deadLetters.tick(queues.all());
         }));
         context.addJob(Worker.of("share-upkeep", ShareMaintenance.INTERVAL, upkeep::check));
@@ -154,6 +158,18 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
                         PortableStates.of(context).gate()));
         context.addMetrics(QueueMetrics::writeTo);
         context.provide(QueueUsage.class, upkeep);
+    }
+
+    /** Serves the workers that have no session. */
+    private static void installJobs(
+            FeatureContext context, ShareServices services, ShareQueues queues, FairShare fair) {
+        JobLeader leader = new JobLeader(services, queues);
+        JobReceiver receiver = new JobReceiver(services, leader);
+        JobHandlers handlers = new JobHandlers(services, receiver, new ReceiptRouter(services, leader), fair);
+        leader.addTo(context.requests());
+        handlers.addTo(context.requests());
+        context.addJob(Worker.whileActive("share-receives", JobReceiver.INTERVAL, receiver.activity(), receiver::tick));
+        context.addStopStep(handlers::stop);
     }
 
     /** These coordinators need no ticks. */

@@ -102,6 +102,14 @@ final class ShareOffsets {
         return services.calls().askState(group, new ListShareStates(group)).states();
     }
 
+    private List<ShareState> statesIfAvailable(String group) throws InterruptedException {
+        try {
+            return states(group);
+        } catch (RequestException _) {
+            return List.of(); // the leaders also check their epochs every few seconds
+        }
+    }
+
     private DescribeShareOffsets.Result describe(DescribeShareOffsets request) throws InterruptedException {
         String group = request.group();
         checkName(group);
@@ -137,6 +145,8 @@ final class ShareOffsets {
             services.calls()
                     .reset(new ResetShareStates(
                             request.group(), meter.withinLogs(request.group(), starts), List.of(), false));
+            // Workers without a session may still be waiting. Measuring tells their leaders about the new epoch.
+            var _ = meter.stats(statesIfAvailable(request.group()));
         }
         return new AlterShareOffsets.Result(failures);
     }

@@ -4,25 +4,32 @@ import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Settlement;
 import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.share.OffsetRanges.Span;
+import io.gokafka.broker.feature.share.RecordLocks.History;
+import io.gokafka.broker.feature.share.RecordLocks.Lock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One share group's records in one partition, as its leader sees them. Decides who gets which records, and what acknowledgements and
@@ -37,6 +44,9 @@ import java.util.function.Predicate;
 final class SharePartition {
     /** Beyond this many locks, a batch is not acquired to its end. */
     static final int MAX_LOCKS = 20_000;
+
+    /** The reasons of pending dead letters may take this many characters for each permitted range. */
+    private static final int REASON_CHARS_PER_RANGE = 25;
 
     /**
      * The settings and the time for one decision.
@@ -82,46 +92,42 @@ final class SharePartition {
             long to = Math.min(last, range.lastOffset());
             return from > to
                     ? Optional.empty()
-                    : Optional.of(new Transition(
-                            new Range(from, to, range.stage(), range.deliveryCount(), range.dueTime()),
-                            companions,
-                            dueNanos));
+                    : Optional.of(new Transition(range.between(from, to), companions, dueNanos));
+        }
+
+        private boolean contains(long offset) {
+            return range.firstOffset() <= offset && offset <= range.lastOffset();
+        }
+
+        private History history() {
+            return new History(range.deliveryCount(), companions, range.generation());
         }
     }
 
-    /**
-     * A record's deliveries so far.
-     *
-     * @param companions how many records were in its first delivery; later deliveries have a fraction of that
-     */
-    private record History(int count, long companions) {}
-
-    private record Lock(String member, History history, long deadline) {}
-
-    private record Death(Stage stage, int count) {}
+    private record Death(Stage stage, int count, String reason) {}
 
     private final OffsetRanges<History> available = new OffsetRanges<>();
     private final Queue<Transition> paused =
             new PriorityQueue<>((one, other) -> Long.signum(one.dueNanos - other.dueNanos));
-    private final OffsetRanges<Lock> locks = new OffsetRanges<>();
+    private final RecordLocks locks = new RecordLocks();
     private final OffsetRanges<Death> archiving = new OffsetRanges<>();
 
-    /** Offsets without a record to deliver. Any leader would skip them again, so they are stored with the next change. */
-    private final OffsetRanges<Stage> skipped = new OffsetRanges<>();
+    /** Offsets without a record to deliver. Any leader would skip them again, so they are stored with the next change. The values are generations. */
+    private final OffsetRanges<Integer> skipped = new OffsetRanges<>();
+
+    private final Set<Change> unstored = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final EndedJobs ended;
 
     /** The offsets that restores have skipped. They never were jobs, so they do not count as expired. */
     private final List<OffsetGap> gaps;
 
     private long end;
-    private long locked;
+    private long reasonChars;
     private int storing;
     private long retried;
     private long dead;
     private long dropped;
     private long expired;
-
-    /** No lock expires before this. Meaningless while there are no locks. */
-    private long firstDeadline;
 
     SharePartition(ShareState state, List<OffsetGap> gaps, Moment now) {
         this.gaps = gaps;
@@ -130,16 +136,39 @@ final class SharePartition {
         dead = state.dead();
         dropped = state.dropped();
         expired = state.expired();
+        ended = new EndedJobs(state.ended());
+        state.ranges().forEach(range -> load(range, now));
+    }
+
+    private void load(Range range, Moment now) {
         // The clock of the leader that stored a due time may have been ahead.
-        long longest = now.config.maxRetryBackoff().toMillis();
-        for (Range range : state.ranges()) {
-            Duration left = Duration.ofMillis(Math.clamp(range.dueTime() - now.millis, 0, longest));
-            place(new Transition(range, range.lastOffset() - range.firstOffset() + 1, now.nanos + left.toNanos()));
+        Duration longest = range.isLocked() ? ReceiveJobs.MAX_LOCK : now.config.maxRetryBackoff();
+        Duration left = Duration.ofMillis(Math.clamp(range.dueTime() - now.millis, 0, longest.toMillis()));
+        long records = range.lastOffset() - range.firstOffset() + 1;
+        Transition loaded = new Transition(range, records, now.nanos + left.toNanos());
+        if (range.isLocked()) {
+            // The margin also lets a worker extend a lock that ran out while the partition had no leader.
+            long deadline = loaded.dueNanos + KeyOrder.CLOCK_MARGIN.toNanos();
+            locks.put(
+                    range.firstOffset(),
+                    range.lastOffset(),
+                    new Lock(new Holder.ByReceipt(), loaded.history(), now.nanos, deadline));
+        } else {
+            reasonChars += records * range.reason().length();
+            place(loaded);
         }
     }
 
+    RecordLocks locks() {
+        return locks;
+    }
+
+    EndedJobs ended() {
+        return ended;
+    }
+
     long locked() {
-        return locked;
+        return locks.count();
     }
 
     long retried() {
@@ -160,28 +189,55 @@ final class SharePartition {
 
     /** The number of ranges in memory. */
     int ranges() {
-        return available.size() + paused.size() + locks.size() + archiving.size() + skipped.size() + storing;
+        return available.size() + paused.size() + locks.ranges() + archiving.size() + skipped.size() + storing;
     }
 
     /** Whether the stored state has everything that a later leader needs. */
     boolean isSettled() {
-        return locks.isEmpty() && storing == 0 && skipped.isEmpty() && archiving.isEmpty();
+        return !isInUse() && skipped.isEmpty() && archiving.isEmpty();
     }
 
     /** Whether members hold records, or changes are not stored yet. */
     boolean isInUse() {
-        return !locks.isEmpty() || storing > 0;
+        return locked() > 0 || storing > 0;
+    }
+
+    /** Whether a leader change would now make a job run twice. */
+    boolean needsThisLeader() {
+        return locks.heldByMembers() > 0 || storing > 0;
+    }
+
+    /** Whether an offset is in a change that is not stored yet. */
+    boolean isBeingStored(long offset) {
+        return !skipped.within(offset, offset).isEmpty()
+                || unstored.stream()
+                        .flatMap(change -> change.transitions.stream())
+                        .anyMatch(transition -> transition.contains(offset));
+    }
+
+    /** The generation of an offset that is new, available or paused. */
+    OptionalInt waitingGeneration(long offset) {
+        return offset >= end
+                ? OptionalInt.of(0)
+                : Stream.concat(
+                                available.within(offset, offset).stream().map(Span::value),
+                                paused.stream()
+                                        .filter(each -> each.contains(offset))
+                                        .map(Transition::history))
+                        .mapToInt(History::generation)
+                        .findFirst();
     }
 
     /** Adds a withheld job. */
-    void admit(long offset, int deliveries, long dueNanos, Moment now) {
-        paused.add(new Transition(new Range(offset, offset, Stage.AVAILABLE, deliveries, 0), 1, dueNanos));
+    void admit(long offset, int deliveries, int generation, long dueNanos, Moment now) {
+        paused.add(new Transition(
+                new Range(offset, offset, Stage.AVAILABLE, deliveries, 0, generation, false, ""), 1, dueNanos));
         endPauses(now);
     }
 
     /** Finishes withheld offsets that have no job. */
     void skipWithheld(long first, long last, boolean isExpired) {
-        skipped.put(first, last, Stage.FINISHED);
+        skipped.put(first, last, 0);
         expired += isExpired ? OffsetGap.countOutside(gaps, first, last + 1) : 0;
     }
 
@@ -196,18 +252,28 @@ final class SharePartition {
         return found;
     }
 
-    /** The locks between two offsets, as stored pauses with the previous delivery count, so that any acknowledgement overrides them. */
-    List<Range> locksAsPauses(long first, long last, Duration margin, Moment now) {
-        return locks.within(first, last).stream()
-                .map(span -> new Range(
-                        span.first(),
-                        span.last(),
-                        Stage.AVAILABLE,
-                        span.value().history.count - 1,
-                        now.millis
-                                + margin.plusNanos(span.value().deadline - now.nanos)
-                                        .toMillis()))
-                .toList();
+    /**
+     * The locks between two offsets, as they are stored. A member's lock becomes a pause with the previous delivery count, so that any
+     * acknowledgement overrides it.
+     */
+    List<Range> locksToStore(long first, long last, Moment now) {
+        List<Range> ranges = new ArrayList<>();
+        for (Span<Lock> span : locks.within(first, last)) {
+            History history = span.value().history();
+            boolean hasReceipt = span.value().holder() instanceof Holder.ByReceipt;
+            Duration left = (hasReceipt ? Duration.ZERO : KeyOrder.CLOCK_MARGIN)
+                    .plusNanos(span.value().deadline() - now.nanos);
+            ranges.add(new Range(
+                    span.first(),
+                    span.last(),
+                    Stage.AVAILABLE,
+                    hasReceipt ? history.count() : history.count() - 1,
+                    now.millis + left.toMillis(),
+                    history.generation(),
+                    hasReceipt,
+                    ""));
+        }
+        return ranges;
     }
 
     /** Makes records available once their pauses have ended. */
@@ -238,7 +304,7 @@ final class SharePartition {
     /** The offset to read the log from; empty when nothing can be acquired below {@code readableEnd}. */
     OptionalLong nextOffset(long readableEnd, Moment now) {
         endPauses(now);
-        if (locked >= now.config.maxRecordLocks() || (available.isEmpty() && ranges() >= now.maxRanges)) {
+        if (locked() >= now.config.maxRecordLocks() || (available.isEmpty() && ranges() >= now.maxRanges)) {
             return OptionalLong.empty();
         }
         long next = available.first().map(Span::first).orElse(end);
@@ -257,11 +323,10 @@ final class SharePartition {
      * @param batches the log from that offset on, with no batch omitted, so that offsets between the batches have no records
      */
     void acquire(Claim claim, long from, List<Batch> batches, Moment now) {
-        OffsetRanges<History> taken = new OffsetRanges<>();
-        long before = claim.count();
+        Taking taken = new Taking();
         long cursor = from;
         for (Batch batch : batches) {
-            if (claim.wanted() == 0 || locked >= now.config.maxRecordLocks()) {
+            if (claim.wanted() == 0 || taken.locks() >= now.config.maxRecordLocks()) {
                 break;
             }
             expired += skip(cursor, batch.isEmptied ? batch.last : batch.first - 1);
@@ -273,10 +338,33 @@ final class SharePartition {
             }
             cursor = Math.max(cursor, batch.last + 1);
         }
-        for (Span<History> span : taken.all()) {
-            History history = span.value();
-            long companions = history.count == 0 ? claim.count() - before : history.companions;
-            lock(span.first(), span.last(), claim.member(), new History(history.count + 1, companions), now);
+        long deadline = now.nanos + claim.lock(now.config).toNanos();
+        for (Span<History> span : taken.spans.all()) {
+            History before = span.value();
+            History history = new History(
+                    before.count() + 1,
+                    before.count() == 0 ? taken.count : before.companions(),
+                    claim.holder() instanceof Holder.ByReceipt
+                            ? before.generation() + 1
+                            : before.voided().generation());
+            locks.put(span.first(), span.last(), new Lock(claim.holder(), history, now.nanos, deadline));
+            claim.locked(span.first(), span.last(), history.generation());
+        }
+    }
+
+    /** The offsets that one acquisition has chosen but not locked yet. */
+    private final class Taking {
+        private final OffsetRanges<History> spans = new OffsetRanges<>();
+        private long count;
+
+        long locks() {
+            return locked() + count;
+        }
+
+        void add(Claim claim, long first, long size, History history) {
+            spans.put(first, first + size - 1, history);
+            claim.add(first, first + size - 1, history.count() + 1);
+            count += size;
         }
     }
 
@@ -286,12 +374,13 @@ final class SharePartition {
     }
 
     /** Takes one batch's available offsets, then its new ones. Returns false if the claim must stop at this batch. */
-    private boolean take(Claim claim, long first, long last, OffsetRanges<History> taken, Moment now) {
+    private boolean take(Claim claim, long first, long last, Taking taken, Moment now) {
         for (Span<History> span : available.within(first, last)) {
-            long size = Math.min(span.size(), admitted(claim, span.value().count) ? room(claim, span.value(), now) : 0);
+            long size = Math.min(
+                    span.size(), admitted(claim, span.value().count()) ? room(claim, span.value(), taken, now) : 0);
             if (size > 0) {
                 var _ = available.remove(span.first(), span.first() + size - 1);
-                note(claim, span.first(), size, span.value(), taken);
+                taken.add(claim, span.first(), size, span.value());
             }
             if (size < span.size()) {
                 return false;
@@ -300,12 +389,12 @@ final class SharePartition {
         if (end > last) {
             return true;
         }
-        History fresh = new History(0, 0);
+        History fresh = new History(0, 0, 0);
         long size = claim.isThrottled() || ranges() >= now.maxRanges
                 ? 0
-                : Math.min(last - end + 1, room(claim, fresh, now));
+                : Math.min(last - end + 1, room(claim, fresh, taken, now));
         if (size > 0) {
-            note(claim, end, size, fresh, taken);
+            taken.add(claim, end, size, fresh);
             end += size;
         }
         return end > last;
@@ -319,32 +408,18 @@ final class SharePartition {
      * How many records with this history the claim may take. As in Kafka, deliveries shrink from half the delivery limit on, and the last
      * has a single record. So a record that crashes its worker does not take its neighbors with it.
      */
-    private long room(Claim claim, History history, Moment now) {
+    private long room(Claim claim, History history, Taking taken, Moment now) {
         int limit = now.config.deliveryCountLimit();
         int half = Math.max(2, (limit + 1) / 2);
-        if (history.count >= half) {
-            boolean isLast = history.count >= limit - 1;
+        if (history.count() >= half) {
+            boolean isLast = history.count() >= limit - 1;
             if (claim.count() == 0) {
-                claim.throttle(isLast ? 1 : Math.max(1, history.companions >> (history.count - half + 1)));
+                claim.throttle(isLast ? 1 : Math.max(1, history.companions() >> (history.count() - half + 1)));
             } else if (isLast || !claim.isThrottled()) {
                 return 0;
             }
         }
-        return claim.isExact() ? Math.min(claim.wanted(), now.config.maxRecordLocks() - locked) : MAX_LOCKS - locked;
-    }
-
-    private void note(Claim claim, long first, long size, History history, OffsetRanges<History> taken) {
-        taken.put(first, first + size - 1, history);
-        claim.add(first, first + size - 1, history.count + 1);
-        locked += size;
-    }
-
-    private void lock(long first, long last, String member, History history, Moment now) {
-        long deadline = now.nanos + now.config.recordLockDuration().toNanos();
-        if (locks.isEmpty() || deadline - firstDeadline < 0) {
-            firstDeadline = deadline;
-        }
-        locks.put(first, last, new Lock(member, history, deadline));
+        return Math.min(claim.room(), (claim.isExact() ? now.config.maxRecordLocks() : MAX_LOCKS) - taken.locks());
     }
 
     /** Finishes the available and new offsets before the log's start. A member that holds a deleted record can still acknowledge it. */
@@ -364,11 +439,11 @@ final class SharePartition {
         }
         long count = OffsetGap.countOutside(gaps, end, last + 1);
         for (Span<History> span : available.remove(first, last)) {
-            skipped.put(span.first(), span.last(), Stage.FINISHED);
+            skipped.put(span.first(), span.last(), span.value().voided().generation());
             count += OffsetGap.countOutside(gaps, span.first(), span.last() + 1);
         }
         if (last >= end) {
-            skipped.put(end, last, Stage.FINISHED);
+            skipped.put(end, last, 0);
             end = last + 1;
         }
         return count;
@@ -378,8 +453,8 @@ final class SharePartition {
     void giveBack(String member, List<Acquired> acquired) {
         for (Acquired range : acquired) {
             for (Span<Lock> span : locks.within(range.firstOffset(), range.lastOffset())) {
-                History history = span.value().history;
-                if (span.value().member.equals(member) && history.count == range.deliveryCount()) {
+                History history = span.value().history();
+                if (span.value().holder().is(member) && history.count() == range.deliveryCount()) {
                     undoDelivery(span);
                 }
             }
@@ -407,27 +482,45 @@ final class SharePartition {
         for (Acknowledgements.Run run : runs) {
             for (Span<Lock> span : locks.within(run.first(), run.last())) {
                 if (run.isUnseen()) {
-                    if (countsUnseen && span.value().history.count < now.config.deliveryCountLimit()) {
+                    if (countsUnseen && span.value().history().count() < now.config.deliveryCountLimit()) {
                         transitions.add(move(span, Stage.AVAILABLE, Duration.ZERO, now));
                     } else {
                         undoDelivery(span);
                     }
                     continue;
                 }
-                History history = span.value().history;
                 switch (run.type()) {
                     case GAP -> {
                         expired += span.size();
                         transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
                     }
                     case ACCEPT -> transitions.add(move(span, Stage.FINISHED, Duration.ZERO, now));
-                    case REJECT -> transitions.add(kill(span, Stage.REJECTED, now));
-                    case RELEASE -> transitions.add(release(span, now.config.backoffAfter(history.count), now));
-                    case RENEW -> lock(span.first(), span.last(), member, history, now);
+                    case REJECT -> transitions.add(settle(span, Settlement.Outcome.REJECT, "", now));
+                    case RELEASE -> transitions.add(settle(span, Settlement.Outcome.RELEASE, "", now));
+                    case RENEW -> renew(span, now);
                 }
             }
         }
         return change(transitions);
+    }
+
+    private void renew(Span<Lock> span, Moment now) {
+        long deadline = now.nanos + now.config.recordLockDuration().toNanos();
+        locks.put(
+                span.first(),
+                span.last(),
+                new Lock(span.value().holder(), span.value().history(), now.nanos, deadline));
+    }
+
+    /** Ends a lock at its holder's request. The result must be passed to {@link #change}. */
+    Transition settle(Span<Lock> span, Settlement.Outcome outcome, String reason, Moment now) {
+        History history = span.value().history();
+        return switch (outcome) {
+            case ACCEPT -> move(span, Stage.FINISHED, Duration.ZERO, now);
+            case REJECT -> kill(span, history, Stage.REJECTED, reason, now);
+            case RELEASE -> release(span, history, now.config.backoffAfter(history.count()), reason, now);
+            case RETURN -> move(span, undone(history), Stage.AVAILABLE, Duration.ZERO, "", now);
+        };
     }
 
     private void check(String member, Acknowledgements.Run run, ShareGroupConfig config) {
@@ -438,7 +531,7 @@ final class SharePartition {
         }
         long next = run.first();
         for (Span<Lock> span : locks.within(run.first(), run.last())) {
-            if (span.first() != next || !span.value().member.equals(member)) {
+            if (span.first() != next || !span.value().holder().is(member)) {
                 break;
             }
             next = span.last() + 1;
@@ -460,66 +553,76 @@ final class SharePartition {
      * forever.
      */
     Change releaseAll(String member, Moment now) {
-        return releaseWhere(lock -> lock.member.equals(member), now);
+        return lapse(locks.of(member), now);
     }
 
-    /** Releases the records whose locks have expired, without a backoff since they have already waited. Also stores the skipped offsets. */
+    /**
+     * Releases the records whose locks have expired, without a backoff since they have already waited. Also stores the skipped offsets.
+     */
     Change expire(Moment now) {
-        if (locks.isEmpty() || now.nanos - firstDeadline < 0) {
-            return change(new ArrayList<>());
-        }
-        Change change = releaseWhere(lock -> now.nanos - lock.deadline >= 0, now);
-        firstDeadline = now.nanos
-                + locks.all().stream()
-                        .mapToLong(span -> span.value().deadline - now.nanos)
-                        .min()
-                        .orElse(0);
-        return change;
+        return lapse(
+                locks.overdue(now.nanos).stream()
+                        .filter(span -> !LockAllowance.isUndecided(span.value(), now))
+                        .toList(),
+                now);
     }
 
-    private Change releaseWhere(Predicate<Lock> applies, Moment now) {
+    /** Takes records from their holders. */
+    Change lapse(List<Span<Lock>> held, Moment now) {
         List<Transition> transitions = new ArrayList<>();
-        for (Span<Lock> span : List.copyOf(locks.all())) {
-            if (applies.test(span.value())) {
-                transitions.add(release(span, Duration.ZERO, now));
-            }
-        }
+        held.forEach(
+                span -> transitions.add(release(span, span.value().history().voided(), Duration.ZERO, "", now)));
         return change(transitions);
     }
 
-    private Transition release(Span<Lock> span, Duration pause, Moment now) {
-        if (span.value().history.count >= now.config.deliveryCountLimit()) {
-            return kill(span, Stage.EXHAUSTED, now);
+    private Transition release(Span<Lock> span, History history, Duration pause, String reason, Moment now) {
+        if (history.count() >= now.config.deliveryCountLimit()) {
+            return kill(span, history, Stage.EXHAUSTED, reason, now);
         }
         retried += span.size();
-        return move(span, Stage.AVAILABLE, pause, now);
+        return move(span, history, Stage.AVAILABLE, pause, "", now);
     }
 
-    private Transition kill(Span<Lock> span, Stage cause, Moment now) {
+    private Transition kill(Span<Lock> span, History history, Stage cause, String reason, Moment now) {
         dead += span.size();
-        dropped += now.config.deadLetterTopic().isPresent() ? 0 : span.size();
-        return move(span, now.config.deadLetterTopic().isPresent() ? cause : Stage.FINISHED, Duration.ZERO, now);
+        if (now.config.deadLetterTopic().isEmpty()) {
+            dropped += span.size();
+            return move(span, history, Stage.FINISHED, Duration.ZERO, "", now);
+        }
+        // Dead letters pile up while their topic is unavailable.
+        String kept = reasonChars < (long) REASON_CHARS_PER_RANGE * now.maxRanges ? reason : "";
+        reasonChars += span.size() * kept.length();
+        return move(span, history, cause, Duration.ZERO, kept, now);
     }
 
     private Transition move(Span<Lock> span, Stage stage, Duration pause, Moment now) {
-        unlock(span);
+        return move(span, span.value().history(), stage, pause, "", now);
+    }
+
+    private Transition move(Span<Lock> span, History history, Stage stage, Duration pause, String reason, Moment now) {
+        locks.remove(span.first(), span.last());
         long dueTime = pause.isZero() ? 0 : now.millis + pause.toMillis();
-        History history = span.value().history;
         return new Transition(
-                new Range(span.first(), span.last(), stage, history.count, dueTime),
-                history.companions,
+                new Range(
+                        span.first(),
+                        span.last(),
+                        stage,
+                        history.count(),
+                        dueTime,
+                        history.generation(),
+                        false,
+                        reason),
+                history.companions(),
                 now.nanos + pause.toNanos());
     }
 
     private void undoDelivery(Span<Lock> span) {
-        History history = span.value().history;
-        unlock(span);
-        available.put(span.first(), span.last(), new History(history.count - 1, history.companions));
+        locks.remove(span.first(), span.last());
+        available.put(span.first(), span.last(), undone(span.value().history()));
     }
 
-    private void unlock(Span<Lock> span) {
-        var _ = locks.remove(span.first(), span.last());
-        locked -= span.size();
+    private static History undone(History history) {
+        return new History(history.count() - 1, history.companions(), history.generation());
     }
 
     /** Whether any records are waiting for the dead-letter topic. */
@@ -534,7 +637,9 @@ final class SharePartition {
         for (Iterator<Span<Death>> spans = archiving.all().iterator(); spans.hasNext() && left > 0; ) {
             Span<Death> span = spans.next();
             long size = Math.min(left, span.size());
-            found.add(new Range(span.first(), span.first() + size - 1, span.value().stage, span.value().count, 0));
+            Death death = span.value();
+            found.add(new Range(
+                    span.first(), span.first() + size - 1, death.stage, death.count, 0, 0, false, death.reason));
             left -= size;
         }
         return found;
@@ -544,7 +649,10 @@ final class SharePartition {
     Change archive(List<Range> written) {
         List<Transition> transitions = new ArrayList<>();
         for (Range range : written) {
-            archiving.remove(range.firstOffset(), range.lastOffset()).forEach(span -> transitions.add(finished(span)));
+            for (Span<Death> span : archiving.remove(range.firstOffset(), range.lastOffset())) {
+                reasonChars -= span.size() * span.value().reason.length();
+                transitions.add(finished(span, 0));
+            }
         }
         return change(transitions);
     }
@@ -556,20 +664,29 @@ final class SharePartition {
         return archive(givenUp);
     }
 
-    private Change change(List<Transition> transitions) {
-        skipped.remove(0, Long.MAX_VALUE).forEach(span -> transitions.add(finished(span)));
-        storing += transitions.size();
-        return new Change(transitions);
+    /** Starts storing transitions, along with the skipped offsets. */
+    Change change(List<Transition> transitions) {
+        skipped.remove(0, Long.MAX_VALUE).forEach(span -> transitions.add(finished(span, span.value())));
+        Change change = new Change(transitions);
+        if (!change.isEmpty()) {
+            storing += transitions.size();
+            unstored.add(change);
+        }
+        return change;
     }
 
-    private static Transition finished(Span<?> span) {
-        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0), 0, 0);
+    private static Transition finished(Span<?> span, int generation) {
+        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0, generation, false, ""), 0, 0);
     }
 
     /** Applies a change that is durable on a majority. Call at most once per change. */
     void stored(Change change) {
         storing -= change.transitions.size();
-        change.transitions.forEach(this::place);
+        unstored.remove(change);
+        for (Transition transition : change.transitions) {
+            ended.note(transition.range);
+            place(transition);
+        }
     }
 
     private void place(Transition transition) {
@@ -583,14 +700,15 @@ final class SharePartition {
                 }
             }
             case EXHAUSTED, REJECTED ->
-                archiving.put(range.firstOffset(), range.lastOffset(), new Death(range.stage(), range.deliveryCount()));
+                archiving.put(
+                        range.firstOffset(),
+                        range.lastOffset(),
+                        new Death(range.stage(), range.deliveryCount(), range.reason()));
             case FINISHED -> {}
         }
     }
 
     private void makeAvailable(Transition transition) {
-        Range range = transition.range;
-        available.put(
-                range.firstOffset(), range.lastOffset(), new History(range.deliveryCount(), transition.companions));
+        available.put(transition.range.firstOffset(), transition.range.lastOffset(), transition.history());
     }
 }

@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
@@ -13,12 +14,17 @@ import io.gokafka.broker.thread.WakeUp;
 import io.gokafka.common.request.WriteShareStates.Outcome;
 import io.gokafka.common.request.WriteShareStates.Write;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +61,9 @@ final class ShareQueue {
     private final Queue<WakeUp> waiting = new ConcurrentLinkedQueue<>();
 
     private final Runnable wakeFirst = this::wakeFirst;
+    private final BooleanSupplier isBusy = this::needsThisLeader;
+    private final AtomicInteger deliveries = new AtomicInteger();
+    private volatile long lastTurn;
     private volatile boolean closed;
     private volatile long lastUsed;
     private volatile long lastWritten;
@@ -79,6 +88,7 @@ final class ShareQueue {
     static ShareQueue open(ShareServices services, LocalPartition hosted, ShareState state, StateWriter writer) {
         ShareQueue queue = new ShareQueue(services, hosted, state, writer);
         hosted.replica().highWatermark().call(queue.wakeFirst);
+        hosted.replica().handoverGate().add(queue.isBusy);
         return queue;
     }
 
@@ -100,12 +110,8 @@ final class ShareQueue {
 
     /** Permanently false once the term ends, the state is reset, or the queue is closed as idle. */
     boolean isOpen() {
-        // A change of voters starts a new term under the same leader. Losing the locks would pause an ordered queue's
-        // keys.
-        boolean leads = isOrdered()
-                ? hosted.replica().hasLedSince(term)
-                : hosted.replica().isLeader() && hosted.replica().role().term() == term;
-        if (!leads) {
+        // A change of voters starts a new term under the same leader, which keeps its locks.
+        if (!hosted.replica().hasLedSince(term)) {
             closed = true;
         }
         return !closed;
@@ -124,6 +130,7 @@ final class ShareQueue {
     void close() {
         closed = true;
         hosted.replica().highWatermark().forget(wakeFirst);
+        hosted.replica().handoverGate().remove(isBusy);
         dispatcher.close();
         waiting.forEach(WakeUp::wake);
     }
@@ -143,8 +150,30 @@ final class ShareQueue {
 
     /** Records that a member's fetch includes this queue, even if other queues fill the response. */
     void noteFetch(String member) {
-        lastUsed = services.nanos();
+        noteUse();
         dispatcher.fetches(member, now());
+    }
+
+    void noteUse() {
+        lastUsed = services.nanos();
+    }
+
+    /** Counts a {@link JobDelivery} that begins or ends. */
+    void countDelivery(int change) {
+        deliveries.addAndGet(change);
+        if (change > 0) {
+            lastTurn = services.nextTurn();
+        }
+    }
+
+    /** The queue with the lowest number has waited longest for a worker without a session. */
+    long lastTurn() {
+        return lastTurn;
+    }
+
+    /** Called on a Raft group's thread. */
+    private boolean needsThisLeader() {
+        return deliveries.get() > 0 || dispatcher.records().mayNeedThisLeader();
     }
 
     /**
@@ -153,7 +182,7 @@ final class ShareQueue {
      * @param mayExceed whether to accept a first batch larger than {@code maxBytes}
      */
     void acquire(Delivery delivery, int maxBytes, boolean mayExceed) throws InterruptedException {
-        noteFetch(delivery.claim().member());
+        delivery.claim().member().ifPresent(this::noteFetch);
         if (!hasWork(now())) {
             return;
         }
@@ -193,7 +222,10 @@ final class ShareQueue {
     }
 
     private boolean hasWork(SharePartition.Moment now) {
-        return isOpen() && !isOutdated(now.config()) && dispatcher.hasWork(now);
+        return isOpen()
+                && !isOutdated(now.config())
+                && dispatcher.hasWork(now)
+                && !hosted.replica().handoverGate().isClosing();
     }
 
     /** Empty for an unordered queue. May read the log once, because busy workers do not fetch. */
@@ -265,7 +297,7 @@ final class ShareQueue {
 
     /** See {@link SharePartition#giveBack}. */
     void giveBack(Claim claim) {
-        update(partition -> partition.giveBack(claim.member(), claim.acquired()));
+        update(partition -> partition.giveBack(claim.member().orElseThrow(), claim.acquired()));
         wakeIfWork();
     }
 
@@ -290,13 +322,48 @@ final class ShareQueue {
         return stored;
     }
 
-    /** Stores a claim's locks in an ordered queue. Completes like {@link #acknowledge}. */
+    /** Stores the locks of receipts, or of a member in an ordered queue. Completes like {@link #acknowledge}. */
     CompletableFuture<Boolean> storeLocks(Claim claim) {
         return store(
                 partition -> partition.expire(now()),
                 () -> claim.acquired().stream()
                         .map(each -> new KeyLines.Run(each.firstOffset(), each.lastOffset()))
                         .toList());
+    }
+
+    /** Sets a stored lock to its final length. Returns false if the receipt no longer holds the job. */
+    boolean startLock(Receipt receipt, Duration lock) {
+        return inspect(partition ->
+                partition.locks().restart(receipt.offset(), receipt.generation(), services.nanos() + lock.toNanos()));
+    }
+
+    /**
+     * Applies commands. The future returns each one's failure once the stored state confirms it, because even a rejection or a harmless
+     * repeat must not come from a deposed leader or an old epoch. It fails like {@link #acknowledge}.
+     */
+    CompletableFuture<List<Optional<Failure>>> apply(List<ReceiptCommand> commands) {
+        List<Optional<Failure>> outcomes = new ArrayList<>();
+        CompletableFuture<Boolean> stored = send(inspect(partition -> {
+            ReceiptDecision decision = new ReceiptDecision(partition, dispatcher, epoch, now());
+            commands.forEach(command -> outcomes.add(decision.apply(command)));
+            return new PendingWrite(decision.change(), dispatcher.toStore(decision::extended), partition);
+        }));
+        return stored.thenApply(_ -> outcomes);
+    }
+
+    /** The paced members with locks that {@link LockKeeper} must decide on. */
+    List<String> overdueMembers() {
+        return inspect(partition -> partition.locks().overdue(services.nanos()).stream()
+                .flatMap(span -> span.value().holder() instanceof Holder.Member member && member.isPaced()
+                        ? Stream.of(member.id())
+                        : Stream.empty())
+                .toList());
+    }
+
+    /** Prolongs or releases the overdue locks of some members. Those without a workload have left the group. */
+    void decideOverdue(Set<String> members, Map<String, LockAllowance.Workload> live) {
+        List<KeyLines.Run> prolonged = new ArrayList<>();
+        var _ = store(partition -> LockAllowance.apply(partition, members, live, prolonged, now()), () -> prolonged);
     }
 
     /**

@@ -72,6 +72,29 @@ final class ShareQueues {
         return queues.values().stream().flatMap(each -> loaded(each).stream()).toList();
     }
 
+    /** A group's open queues. */
+    List<ShareQueue> of(String group) {
+        return all().stream()
+                .filter(queue -> queue.key().group().equals(group) && queue.isOpen())
+                .toList();
+    }
+
+    /**
+     * The queue, which is loaded if necessary. Its epoch may be out of date, which its next write reveals. Fails like {@link #attach}.
+     *
+     * @param mayCreate whether to create a missing state; otherwise the future fails with {@code UNKNOWN_GROUP}
+     */
+    CompletableFuture<ShareQueue> use(ShareState.Key key, boolean mayCreate) {
+        Optional<ShareQueue> open = find(key);
+        open.ifPresent(ShareQueue::noteUse);
+        try {
+            return open.map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> open(key, mayCreate, CompletableFuture::completedFuture));
+        } catch (RequestException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     static Optional<ShareQueue> loaded(CompletableFuture<ShareQueue> queue) {
         return queue.state() == Future.State.SUCCESS ? Optional.of(queue.resultNow()) : Optional.empty();
     }
@@ -92,11 +115,6 @@ final class ShareQueues {
                                         ErrorCode.UNAVAILABLE,
                                         services.failureOf(fault).message()))
                                 : open(key, true, CompletableFuture::completedFuture)));
-    }
-
-    /** Loads a queue whose stored state exists, so that its dead letters are written without a member. */
-    void resume(ShareState.Key key) {
-        var _ = open(key, false, CompletableFuture::completedFuture);
     }
 
     private CompletableFuture<ShareQueue> open(
@@ -171,7 +189,7 @@ final class ShareQueues {
             ShareState found = state.orElseThrow(() -> new RequestException(
                     ErrorCode.UNKNOWN_GROUP,
                     "share group '" + Printable.text(key.group())
-                            + "' does not exist; join the group before fetching"));
+                            + "' does not exist; join the group or run 'gokafka queues create' first"));
             warnIfBeyondLog(found, hosted);
             return ShareQueue.open(services, hosted, found, writerOf(key.group()));
         } finally {
@@ -235,8 +253,7 @@ final class ShareQueues {
 
     /** Calls {@link ShareQueue#releaseAll} on all of a group's queues. Completes once that is stored or has failed. */
     CompletableFuture<Void> releaseAll(String group, String member, boolean mayStillWork) {
-        return CompletableFuture.allOf(all().stream()
-                .filter(queue -> queue.key().group().equals(group) && queue.isOpen())
+        return CompletableFuture.allOf(of(group).stream()
                 .map(queue -> queue.releaseAll(member, mayStillWork).exceptionally(_ -> false))
                 .toArray(CompletableFuture<?>[]::new));
     }

@@ -9,9 +9,12 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExtendJobs;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SettleJobs;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.Operation;
@@ -36,8 +39,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The permissions that queue requests need, as in Kafka. A fetch need not name its session's topics, so {@code ShareSessionHandler} checks
- * the topic permissions for fetches and acknowledgements.
+ * The permissions that queue requests need, as in Kafka. A worker's requests need not name their topics, so {@link MemberTopics} checks the topic
+ * permissions for them.
  */
 final class ShareRules {
     private ShareRules() {}
@@ -46,6 +49,9 @@ final class ShareRules {
         rules.add(ShareFetch.class, (r, who) -> reads(who, r.group()).ask(r));
         rules.add(ShareAcknowledge.class, (r, who) -> reads(who, r.group()).ask(r));
         rules.add(CloseShareSession.class, (r, who) -> reads(who, r.group()).ask(r));
+        rules.add(ReceiveJobs.class, (r, who) -> reads(who, r.queue()).ask(r));
+        rules.add(ExtendJobs.class, (r, who) -> reads(who, r.queue()).ask(r));
+        rules.add(SettleJobs.class, (r, who) -> reads(who, r.queue()).ask(r));
         rules.add(DescribeShareOffsets.class, ShareRules::describe);
         rules.add(AlterShareOffsets.class, ShareRules::alter);
         rules.add(DeleteShareOffsets.class, ShareRules::delete);

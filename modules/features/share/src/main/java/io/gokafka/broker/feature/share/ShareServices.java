@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -54,6 +55,7 @@ final class ShareServices {
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private final OrderingMemory ordering = new OrderingMemory(MemoryAccount.HEAP);
     private final ScheduleTargets targets = new ScheduleTargets();
+    private final AtomicLong turns = new AtomicLong();
     private volatile int maxRanges = MAX_RANGES;
 
     ShareServices(
@@ -176,6 +178,19 @@ final class ShareServices {
         Optional<BrokerId> leader =
                 kernel.directory().leader(topic.name(), partition).filter(id -> !id.equals(kernel.self()));
         throw kernel.failures().toRequestException(new ConsensusException.NotLeader(leader));
+    }
+
+    /** Whether this broker is the partition's leader, though perhaps not ready yet. */
+    boolean leads(UUID topicId, int partition) {
+        return kernel.hosted()
+                .find(new ClusterImage.PartitionKey(topicId, partition))
+                .filter(here -> here.replica().isLeader())
+                .isPresent();
+    }
+
+    /** A number that is higher than all earlier ones. */
+    long nextTurn() {
+        return turns.incrementAndGet();
     }
 
     /** Blocks briefly. Throws {@code OVERLOADED} while a link may still copy the group's position in a partition. */

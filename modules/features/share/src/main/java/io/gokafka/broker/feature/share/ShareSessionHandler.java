@@ -75,7 +75,8 @@ final class ShareSessionHandler {
         ShareSessions.Step step = sessions.step(
                 id, request.sessionEpoch(), client.remote(), added, request.forgotten(), services.nanos());
         MemberTopics topics = new MemberTopics(services, id.group(), client, "ShareFetch");
-        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(id, request.partitions(), topics);
+        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged =
+                apply(step.session(), request.partitions(), topics);
         CompletableFuture<Void> released = releaseIfClosed(id, request.sessionEpoch());
         ShareFetch limited =
                 services.kernel().security().quotas().limit(request, client).withMaxBytes(MAX_BYTES);
@@ -94,8 +95,8 @@ final class ShareSessionHandler {
         ShareSession session = sessions.step(
                         id, request.sessionEpoch(), client.remote(), List.of(), List.of(), services.nanos())
                 .session();
-        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged =
-                apply(id, request.partitions(), new MemberTopics(services, id.group(), client, "ShareAcknowledge"));
+        Map<SharedPartition, CompletableFuture<Acknowledged>> acknowledged = apply(
+                session, request.partitions(), new MemberTopics(services, id.group(), client, "ShareAcknowledge"));
         List<CompletableFuture<?>> all = new ArrayList<>(acknowledged.values());
         all.add(releaseIfClosed(id, request.sessionEpoch()));
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
@@ -122,12 +123,15 @@ final class ShareSessionHandler {
 
     /** The futures are in request order, and never fail. */
     private Map<SharedPartition, CompletableFuture<Acknowledged>> apply(
-            ShareSession.Id id, List<PartitionAcknowledgements> partitions, MemberTopics topics) {
+            ShareSession session, List<PartitionAcknowledgements> partitions, MemberTopics topics) {
+        if (partitions.stream().anyMatch(each -> !each.acknowledgements().isEmpty())) {
+            session.pace().acknowledged(services.nanos());
+        }
         Map<SharedPartition, CompletableFuture<Acknowledged>> all = new LinkedHashMap<>();
         for (PartitionAcknowledgements each : partitions) {
             CompletableFuture<Acknowledged> outcome;
             try {
-                outcome = apply(id.member(), each, topics).exceptionally(this::failed);
+                outcome = apply(session.id().member(), each, topics).exceptionally(this::failed);
             } catch (RequestException e) {
                 outcome = CompletableFuture.completedFuture(failed(e));
             }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -139,6 +140,15 @@ final class ShareSessions {
         session.close();
     }
 
+    Optional<ShareSession> find(ShareSession.Id id) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(sessions.get(id));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Closes a session that this connection opened. Returns false if there is none. */
     boolean closeFrom(ShareSession.Id id, String remote) {
         lock.lock();
@@ -154,14 +164,14 @@ final class ShareSessions {
         }
     }
 
-    /** Closes the sessions that have been idle for {@link #IDLE} beyond their lock duration, so their members hold no records. */
+    /** Closes the sessions that have been idle for {@link #IDLE} beyond the longest lock, so their members hold no records. */
     void expire(long nanos) {
         lock.lock();
         try {
             sessions.values().stream()
                     .filter(session -> nanos - session.lastUsed() > IDLE.toNanos())
                     .filter(session -> nanos - session.lastUsed()
-                            > IDLE.plus(session.config().recordLockDuration()).toNanos())
+                            > IDLE.plus(LockAllowance.longest(session.config())).toNanos())
                     .toList()
                     .forEach(this::remove);
         } finally {

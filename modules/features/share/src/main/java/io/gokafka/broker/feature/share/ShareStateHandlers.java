@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Settlement;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.request.RequestRouter;
@@ -64,7 +65,9 @@ final class ShareStateHandlers {
                 && range.lastOffset() < Long.MAX_VALUE
                 && range.deliveryCount() >= 0
                 && range.deliveryCount() <= Short.MAX_VALUE
-                && range.dueTime() >= 0;
+                && range.dueTime() >= 0
+                && range.generation() >= (range.isLocked() || !range.reason().isEmpty() ? 1 : 0)
+                && range.reason().length() <= Settlement.MAX_REASON;
     }
 
     private CompletableFuture<ResetShareStates.Result> reset(ResetShareStates request) {

@@ -26,11 +26,6 @@ import java.util.stream.Stream;
 
 /** The stored share group states in one partition of {@code __share_group_state}. Confined to its state machine's thread. */
 final class ShareStates implements BudgetedState {
-    private static final int IMAGE_FORMAT = 2;
-
-    /** The format of older snapshots, which lack the counts of dropped and expired records. */
-    private static final int IMAGE_WITHOUT_LOSSES = 1;
-
     /** The heap size of one unit of {@link #weight}, in bytes. */
     static final int BYTES_PER_WEIGHT = 110;
 
@@ -134,9 +129,9 @@ final class ShareStates implements BudgetedState {
             }
             case ShareRecord.Written(Write write) ->
                 find(write.key()).ifPresent(share -> {
-                    long before = share.ranges();
+                    long before = share.weight();
                     share.merge(write);
-                    addWeight(share, share.ranges() - before);
+                    addWeight(share, share.weight() - before);
                 });
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> begin(key, start, origin);
             case ShareRecord.Imported(ShareState state, Origin origin, long partitionTerm) ->
@@ -202,7 +197,7 @@ final class ShareStates implements BudgetedState {
     }
 
     private static long weightOf(StoredShare share) {
-        return weightOfNew(share.key().group()) + share.ranges();
+        return weightOfNew(share.key().group()) + share.weight();
     }
 
     /** A state without ranges takes the memory of about five ranges, and has its own copy of the group's name. */
@@ -212,10 +207,14 @@ final class ShareStates implements BudgetedState {
 
     @Override
     public byte[] image() {
-        ByteWriter out = new ByteWriter().number(IMAGE_FORMAT).number(counter).number(groups.size());
+        // The previous release must be able to read the snapshot until the level rules out a rollback.
+        int format = all().map(StoredShare::toState).anyMatch(ShareCodec::hasReceipts)
+                ? ShareCodec.IMAGE_WITH_RECEIPTS
+                : ShareCodec.IMAGE_WITH_LOSSES;
+        ByteWriter out = new ByteWriter().number(format).number(counter).number(groups.size());
         groups.forEach((name, group) -> {
             out.text(name).number(group.version).number(group.shares.size());
-            group.shares.values().forEach(share -> ShareCodec.write(out, share));
+            group.shares.values().forEach(share -> ShareCodec.write(out, share, format));
         });
         return out.toBytes();
     }
@@ -230,7 +229,7 @@ final class ShareStates implements BudgetedState {
         }
         ByteReader in = new ByteReader(image);
         int format = in.integer();
-        if (format != IMAGE_FORMAT && format != IMAGE_WITHOUT_LOSSES) {
+        if (format < ShareCodec.FIRST_IMAGE || format > ShareCodec.IMAGE_WITH_RECEIPTS) {
             throw new IllegalArgumentException("unknown share group state snapshot format " + format);
         }
         counter = in.number();
@@ -238,7 +237,7 @@ final class ShareStates implements BudgetedState {
             String name = in.text();
             long version = in.number();
             for (int shares = in.length(); shares > 0; shares--) {
-                add(ShareCodec.share(in, name, format == IMAGE_FORMAT), version);
+                add(ShareCodec.share(in, name, format), version);
             }
         }
         in.end();

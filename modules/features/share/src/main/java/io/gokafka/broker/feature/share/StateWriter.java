@@ -29,7 +29,7 @@ final class StateWriter {
 
     private static final int MAX_RANGES = 5_000;
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
-    private static final Duration LATE = Duration.ofSeconds(5);
+    static final Duration LATE = Duration.ofSeconds(5);
     private static final Failure NO_ANSWER =
             Failure.of(ErrorCode.TIMEOUT, "no response within " + LATE.toSeconds() + " s");
 

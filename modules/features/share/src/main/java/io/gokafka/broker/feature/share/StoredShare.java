@@ -13,14 +13,22 @@ import java.util.List;
 /**
  * The stored state of one share group in one partition; see {@link ShareState}. Not thread-safe.
  *
- * <p>A record's state only increases, ordered by stage and then by delivery count, and a merge keeps the greater one for each offset.
+ * <p>A record's state only increases, ordered by stage, generation, the end of a receipt's lock and delivery count, and a merge keeps the greater one for each offset.
  * Writes can therefore be repeated and reordered.
  */
 final class StoredShare {
-    private record Value(Stage stage, int count, long dueTime) {}
+    /** The heap size of this many characters equals that of a range. */
+    private static final int CHARS_PER_WEIGHT = 50;
 
-    private static final Comparator<Value> ORDER =
-            Comparator.comparing(Value::stage).thenComparingInt(Value::count).thenComparingLong(Value::dueTime);
+    private record Value(Stage stage, int generation, boolean isLocked, int count, long dueTime, String reason) {}
+
+    private static final Value NEW = new Value(Stage.AVAILABLE, 0, false, 0, 0, "");
+
+    private static final Comparator<Value> ORDER = Comparator.comparing(Value::stage)
+            .thenComparingInt(Value::generation)
+            .thenComparing(value -> !value.isLocked)
+            .thenComparingInt(Value::count)
+            .thenComparingLong(Value::dueTime);
 
     /**
      * The topic when the state was created.
@@ -33,6 +41,8 @@ final class StoredShare {
     private final long epoch;
     private final Origin origin;
     private final OffsetRanges<Value> unfinished = new OffsetRanges<>();
+    private final EndedJobs ended;
+    private long reasonChars;
     private long term;
     private long end;
     private long retried;
@@ -50,7 +60,8 @@ final class StoredShare {
         this.dead = state.dead();
         this.dropped = state.dropped();
         this.expired = state.expired();
-        state.ranges().forEach(range -> unfinished.put(range.firstOffset(), range.lastOffset(), valueOf(range)));
+        this.ended = new EndedJobs(state.ended());
+        state.ranges().forEach(range -> put(range.firstOffset(), range.lastOffset(), valueOf(range)));
     }
 
     ShareState.Key key() {
@@ -69,8 +80,9 @@ final class StoredShare {
         return term;
     }
 
-    int ranges() {
-        return unfinished.size();
+    /** The memory in use, in ranges. */
+    long weight() {
+        return unfinished.size() + ended.size() + reasonChars / CHARS_PER_WEIGHT;
     }
 
     boolean hasDeadLetters() {
@@ -110,34 +122,64 @@ final class StoredShare {
 
     private void merge(Range range) {
         if (range.lastOffset() >= end) {
-            // Acquisitions are not stored, so members may hold the offsets before the range, which are therefore not
+            // Most acquisitions are not stored, so members may hold the offsets before the range, which are therefore
+            // not
             // finished.
-            unfinished.put(end, range.lastOffset(), new Value(Stage.AVAILABLE, 0, 0));
+            unfinished.put(end, range.lastOffset(), NEW);
             end = range.lastOffset() + 1;
         }
+        ended.note(range);
         if (range.stage() == Stage.FINISHED) {
-            var _ = unfinished.remove(range.firstOffset(), range.lastOffset());
+            remove(range.firstOffset(), range.lastOffset());
             return;
         }
         Value value = valueOf(range);
         for (Span<Value> span : unfinished.within(range.firstOffset(), range.lastOffset())) {
             if (ORDER.compare(value, span.value()) > 0) {
-                unfinished.put(span.first(), span.last(), value);
+                put(span.first(), span.last(), value);
             }
         }
     }
 
+    private void put(long first, long last, Value value) {
+        remove(first, last);
+        unfinished.put(first, last, value);
+        reasonChars += (last - first + 1) * value.reason.length();
+    }
+
+    private void remove(long first, long last) {
+        unfinished
+                .remove(first, last)
+                .forEach(
+                        span -> reasonChars -= span.size() * span.value().reason.length());
+    }
+
     private static Value valueOf(Range range) {
-        return new Value(range.stage(), range.deliveryCount(), range.dueTime());
+        return new Value(
+                range.stage(),
+                range.generation(),
+                range.isLocked(),
+                range.deliveryCount(),
+                range.dueTime(),
+                range.reason());
     }
 
     private static Range rangeOf(Span<Value> span) {
-        return new Range(span.first(), span.last(), span.value().stage, span.value().count, span.value().dueTime);
+        Value value = span.value();
+        return new Range(
+                span.first(),
+                span.last(),
+                value.stage,
+                value.count,
+                value.dueTime,
+                value.generation,
+                value.isLocked,
+                value.reason);
     }
 
     /** An immutable copy. */
     ShareState toState() {
         List<Range> ranges = unfinished.all().stream().map(StoredShare::rangeOf).toList();
-        return new ShareState(key, epoch, term, end, ranges, retried, dead, dropped, expired, List.of());
+        return new ShareState(key, epoch, term, end, ranges, retried, dead, dropped, expired, ended.toList());
     }
 }

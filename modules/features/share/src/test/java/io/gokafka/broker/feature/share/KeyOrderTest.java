@@ -167,7 +167,7 @@ final class KeyOrderTest {
                 if (deleted.contains(offset)) {
                     order.skipDeleted(offset, deleted.contains(offset + 1) ? offset + 1 : offset, now());
                 } else {
-                    order.partition().acquire(new Claim("worker", 1, true), offset, now());
+                    order.partition().acquire(Moments.claim("worker", 1, true), offset, now());
                     write(
                             order.partition().expire(now()),
                             List.of(new KeyLines.Run(offset, offset)),

@@ -43,6 +43,10 @@ final class Moments {
                 config, Long.MAX_VALUE - 1_000_000_000 + millis * 1_000_000, 1_000_000 + millis, maxRanges);
     }
 
+    static Claim claim(String member, int records, boolean isExact) {
+        return new Claim(new Holder.Member(member, false), records, isExact, Long.MAX_VALUE);
+    }
+
     static StoredShare emptyState() {
         return new StoredShare(new ShareState(KEY, 1, 1, 0, List.of(), 0, 0), new StoredShare.Origin(1, 1));
     }

@@ -12,10 +12,10 @@ import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.DeleteRecords;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.identity.Applicant.Member;
 import io.gokafka.broker.partition.replica.HandoverGate;
 import io.gokafka.common.request.ListShareStates;
 import io.gokafka.tck.consensus.Await;
@@ -196,12 +196,6 @@ final class OrderedQueueTest extends QueueFixture {
         bob.acknowledge(1, RELEASE, RELEASE);
         configure("share.ordering.mode", "key");
         assertEquals(List.of("a2#2"), texts(Await.result(ann.fetch(9, LONG))));
-    }
-
-    private void changeLeader() {
-        world.group(TOPIC, 0).follow(Optional.empty());
-        assertEquals(Optional.of(ErrorCode.NO_LEADER), ann.acknowledge(0, ACCEPT));
-        world.group(TOPIC, 0).lead();
     }
 
     private long dueTime() {

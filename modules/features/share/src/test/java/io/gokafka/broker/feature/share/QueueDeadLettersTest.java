@@ -10,12 +10,17 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Job;
+import io.gokafka.api.request.ReceiveJobs;
+import io.gokafka.api.request.SettleJobs;
+import io.gokafka.api.request.Settlement;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.common.request.ListShareStates;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +45,7 @@ final class QueueDeadLettersTest extends QueueFixture {
         assertEquals(2, stats().deadPending());
         assertEquals(0, stats().startOffset());
 
-        world.group(TOPIC, 0).lead();
+        changeLeader();
         ask(new AlterTopicConfig(DEAD, List.of(set(ShareSettings.TAKES_DEAD_LETTERS, "true")), false, false));
         Await.until("the records are finished", () -> {
             jobs.forEach(Worker::wake);
@@ -51,6 +56,24 @@ final class QueueDeadLettersTest extends QueueFixture {
                         "k=rejected [jobs, 0, 0, workers, 1, Offset rejected by client.]",
                         "l=exhausted [jobs, 0, 1, workers, 2, Offset delivery count exceeded the threshold.]"),
                 deadLetters().stream().distinct().toList());
+    }
+
+    @Test
+    void aWorkersReasonWaitsWithItsDeadLetter() {
+        createDeadLetterTopic(Map.of());
+        configure("share.queue.topics", TOPIC);
+        ask(new AlterTopicConfig(DEAD, List.of(set(ShareSettings.TAKES_DEAD_LETTERS, "false")), false, false));
+        produce("a");
+        Job job = ask(new ReceiveJobs(GROUP, 1, LONG, Duration.ZERO, List.of()))
+                .jobs()
+                .getFirst();
+        String end = "e".repeat(Settlement.MAX_REASON);
+        ask(new SettleJobs(GROUP, List.of(new Settlement(job.receipt(), Settlement.Outcome.REJECT, "start" + end))));
+
+        changeLeader();
+        ask(new AlterTopicConfig(DEAD, List.of(set(ShareSettings.TAKES_DEAD_LETTERS, "true")), false, false));
+        Await.until("the record is finished", () -> stats().startOffset() == 1);
+        assertEquals(List.of("null=a [jobs, 0, 0, workers, 1, " + end + "]"), deadLetters());
     }
 
     @Test

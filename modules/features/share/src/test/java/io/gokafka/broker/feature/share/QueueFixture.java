@@ -80,6 +80,12 @@ abstract class QueueFixture {
         world.produce(TOPIC, 0, TestBatches.plain(values));
     }
 
+    /** This broker leads the partition again in a new term, and has to load the queue from its stored state. */
+    void changeLeader() {
+        world.group(TOPIC, 0).follow(Optional.empty());
+        world.group(TOPIC, 0).lead();
+    }
+
     QueueFigures stats() {
         return ask(new DescribeShareOffsets(GROUP, Optional.empty()))
                 .partitions()
@@ -129,6 +135,7 @@ abstract class QueueFixture {
     final class Member {
         private final String id;
         private final List<SharedPartition> partitions;
+        private ShareFetch.AcquireMode mode = ShareFetch.AcquireMode.RECORD_LIMIT;
         private int epoch;
 
         Member(String id) {
@@ -144,14 +151,18 @@ abstract class QueueFixture {
             this.partitions = partitions;
         }
 
+        Member using(ShareFetch.AcquireMode chosen) {
+            mode = chosen;
+            return this;
+        }
+
         CompletableFuture<ShareFetch.Result> fetch(int records, Duration wait) {
             List<PartitionAcknowledgements> added = epoch == 0
                     ? partitions.stream()
                             .map(each -> new PartitionAcknowledgements(each, List.of()))
                             .toList()
                     : List.of();
-            return world.send(new ShareFetch(
-                    GROUP, id, epoch++, added, List.of(), wait, 1 << 20, records, ShareFetch.AcquireMode.RECORD_LIMIT));
+            return world.send(new ShareFetch(GROUP, id, epoch++, added, List.of(), wait, 1 << 20, records, mode));
         }
 
         List<String> receive(int records) {

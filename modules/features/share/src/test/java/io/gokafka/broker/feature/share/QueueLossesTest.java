@@ -40,7 +40,7 @@ final class QueueLossesTest extends QueueFixture {
         deleteBefore(4);
         assertEquals(2, stats().expired(), "a member still holds b");
         ann.acknowledge(1, ACCEPT);
-        world.group(TOPIC, 0).lead();
+        changeLeader();
         Await.until("the new leader answers", () -> stats().expired() >= 0);
         assertEquals(List.of(1L, 2L, 1L), List.of(stats().dropped(), stats().expired(), stats().waiting()));
     }

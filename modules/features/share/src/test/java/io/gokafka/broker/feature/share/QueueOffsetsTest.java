@@ -16,6 +16,7 @@ import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.common.request.ListShareStates;
 import io.gokafka.common.request.OpenShareState;
+import io.gokafka.common.request.ResetShareStates;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -35,10 +36,19 @@ final class QueueOffsetsTest extends QueueFixture {
         ann.acknowledge(0, ACCEPT, ACCEPT);
         reset(1);
         assertEquals(2, stats().lag());
-        assertEquals(Optional.of(ErrorCode.FENCED_STATE_EPOCH), ann.acknowledge(2, ACCEPT));
+        assertEquals(Optional.of(ErrorCode.INVALID_RECORD_STATE), ann.acknowledge(2, ACCEPT));
         assertEquals(List.of("b#1", "c#1"), ann.receive(9));
         reset(0);
         assertEquals(List.of("a#1", "b#1", "c#1"), bob.receive(9));
+    }
+
+    @Test
+    void aLeaderThatMissedAResetLearnsOfItFromItsNextWrite() {
+        produce("a");
+        ann.receive(1);
+        UUID topic = world.metadata.image().topic(TOPIC).orElseThrow().id();
+        ask(new ResetShareStates(GROUP, List.of(new ResetShareStates.Start(topic, 0, 0)), List.of(), false));
+        assertEquals(Optional.of(ErrorCode.FENCED_STATE_EPOCH), ann.acknowledge(0, ACCEPT));
     }
 
     @Test

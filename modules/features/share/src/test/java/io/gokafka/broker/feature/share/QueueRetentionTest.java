@@ -51,7 +51,7 @@ final class QueueRetentionTest extends QueueFixture {
         ann.acknowledge(0, ACCEPT, ACCEPT);
         ann.acknowledge(3, ACCEPT);
         assertEquals(2, startAfterRetention());
-        world.group(TOPIC, 0).lead();
+        changeLeader();
         assertEquals(2, startAfterRetention());
 
         assertEquals(List.of("c#1"), texts(Await.result(bob.fetch(4, LONG))));

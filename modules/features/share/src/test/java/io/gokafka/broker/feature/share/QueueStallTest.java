@@ -47,7 +47,7 @@ final class QueueStallTest extends QueueFixture {
         joinBoth();
         produce("a");
         assertEquals(List.of("a#1"), ann.receive(1));
-        world.group(TOPIC, 0).lead();
+        changeLeader();
         passUntilBobHasBothPartitions();
         assertEquals(List.of("a#1"), bob.receive(1));
     }

@@ -137,7 +137,7 @@ final class SharePartitionModelTest {
 
         private void fetch(String member) {
             int wanted = 1 + random.nextInt(40);
-            Claim claim = new Claim(member, wanted, random.nextBoolean());
+            Claim claim = Moments.claim(member, wanted, random.nextBoolean());
             boolean isExact = claim.isExact();
             partition
                     .nextOffset(OFFSETS, now())

@@ -216,7 +216,7 @@ final class SharePartitionTest {
     }
 
     private List<Acquired> acquire(String member, int records, boolean isExact) {
-        Claim claim = new Claim(member, records, isExact);
+        Claim claim = Moments.claim(member, records, isExact);
         partition.nextOffset(logEnd, now()).ifPresent(from -> {
             List<SharePartition.Batch> batches = new ArrayList<>();
             for (long first = from - from % 10; first < Math.min(logEnd, from + records + 20); first += 10) {

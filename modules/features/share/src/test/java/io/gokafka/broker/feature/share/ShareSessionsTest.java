@@ -53,7 +53,7 @@ final class ShareSessionsTest {
         step("a", 0);
         step("b", 0);
         step("a", 0);
-        long idle = ShareSessions.IDLE.plus(Moments.LOCK).toNanos();
+        long idle = ShareSessions.IDLE.plus(Duration.ofMinutes(5)).toNanos();
         sessions.expire(idle);
         assertRefused(ErrorCode.SHARE_SESSION_LIMIT_REACHED, "c", 0);
         sessions.expire(idle + 1);

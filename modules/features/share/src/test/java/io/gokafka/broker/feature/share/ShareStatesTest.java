@@ -7,12 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
+import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import io.gokafka.common.request.WriteShareStates.Outcome;
 import io.gokafka.common.request.WriteShareStates.Write;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -116,6 +121,41 @@ final class ShareStatesTest {
         assertEquals(ORIGIN, restored.find(KEY).orElseThrow().origin());
         assertEquals(states.version(KEY.group()), restored.version(KEY.group()));
         assertEquals(states.weight(), restored.weight());
+    }
+
+    @Test
+    void theWritesOfReceiptsGiveTheSameStateInAnyOrder() {
+        Range rejected = new Range(11, 11, Stage.REJECTED, 1, 0, 1, false, "no such user");
+        Range lockedAgain = new Range(10, 10, Stage.AVAILABLE, 1, 500, 2, true, "");
+        List<Range> writes = new ArrayList<>(List.of(
+                new Range(10, 12, Stage.AVAILABLE, 1, 900, 1, true, ""),
+                new Range(10, 10, Stage.AVAILABLE, 0, 0, 1, false, ""),
+                lockedAgain,
+                rejected,
+                new Range(12, 12, Stage.FINISHED, 2, 0, 3, false, "")));
+        for (int seed = 0; seed < 20; seed++) {
+            Collections.shuffle(writes, new Random(seed));
+            replay(new ShareRecord.GroupDeleted(KEY.group(), ShareRecord.GroupDeleted.ANY_VERSION));
+            assertEquals(0, states.weight());
+            replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+            writes.forEach(range -> replay(new ShareRecord.Written(write(range))));
+            states.restore(states.image());
+            assertEquals(List.of(lockedAgain, rejected), state().ranges());
+            assertEquals(OptionalInt.of(3), new EndedJobs(state().ended()).generationAt(12));
+        }
+    }
+
+    @Test
+    void onlyReceiptsNeedANewerFormatThanThePreviousReleaseReads() {
+        replay(new ShareRecord.Opened(KEY, 1, 10, ORIGIN));
+        assertEquals(
+                FeatureLevel.BASE,
+                ShareCodec.encode(new ShareRecord.Written(write(ACCEPTED))).needs());
+        assertEquals(ShareCodec.IMAGE_WITH_LOSSES, new ByteReader(states.image()).integer());
+        Write locked = write(new Range(10, 10, Stage.AVAILABLE, 1, 900, 1, true, ""));
+        assertEquals(
+                FeatureLevel.REMOVALS,
+                ShareCodec.encode(new ShareRecord.Written(locked)).needs());
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +63,43 @@ final class WorkerPaceTest {
         assertTrue(jobs.getMax() <= 3 * jobs.getMin(), jobs.toString());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2_500, 5_000, 20_000})
+    void aWorkerThatRunsItsJobsInParallelGetsFullFetches(long roundMillis) {
+        assertTrue(rounds(_ -> roundMillis).getLast() >= 500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2_500, 5_000, 20_000})
+    void aWorkerThatRunsSlowJobsOneByOneIsRarelyProbed(long jobMillis) {
+        List<Long> jobs = rounds(count -> count * jobMillis);
+        assertEquals(2, Collections.max(jobs));
+        assertTrue(Collections.frequency(jobs, 2L) <= 3, jobs.toString());
+    }
+
+    @Test
+    void aFetchBeforeTheAcknowledgementDoesNotLookLikeAFastWorker() {
+        WorkerPace pace = new WorkerPace();
+        for (int i = 0; i < 10; i++) {
+            assertEquals(1, pace.maxJobsOfPoll(i, lock, true));
+            pace.took(1, i, true);
+        }
+    }
+
+    /** The jobs in each round of a worker with one broker. */
+    private List<Long> rounds(LongUnaryOperator millisOfJobs) {
+        WorkerPace pace = new WorkerPace();
+        List<Long> rounds = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            rounds.add(Math.min(500, pace.maxJobsOfPoll(nanos, lock, true)));
+            pace.took(rounds.getLast(), nanos, true);
+            nanos += Duration.ofMillis(millisOfJobs.applyAsLong(rounds.getLast()))
+                    .toNanos();
+            pace.acknowledged(nanos);
+        }
+        return rounds;
+    }
+
     private void pollOften(long jobMillis) {
         for (int i = 0; i < 100; i++) {
             var _ = poll(jobMillis);
@@ -76,7 +115,7 @@ final class WorkerPaceTest {
         LongSummaryStatistics all = new LongSummaryStatistics();
         for (WorkerPace pace : withJobs) {
             long jobs = pace.maxJobs(nanos, lock);
-            pace.took(jobs, nanos);
+            pace.took(jobs, nanos, false);
             all.accept(jobs);
         }
         nanos += Duration.ofMillis(all.getSum() * jobMillis).toNanos();

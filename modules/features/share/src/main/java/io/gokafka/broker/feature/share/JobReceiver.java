@@ -1,0 +1,209 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Job;
+import io.gokafka.api.request.ReceiveJobs;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.broker.thread.Activity;
+import io.gokafka.broker.thread.WakeUp;
+import io.gokafka.common.time.Deadline;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes jobs from the partition leaders for the receives that reach this broker, and lets them wait while there are none.
+ *
+ * <p>Threading: thread-safe. {@link #receive} blocks, and must not be interrupted, because it would lose the jobs of a take in progress.
+ */
+final class JobReceiver {
+    static final Duration INTERVAL = Duration.ofMillis(200);
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** Longer than a leader waits for a load and then for its write. */
+    private static final Duration TAKE_TIMEOUT = Duration.ofSeconds(12);
+
+    /** The longest that a receive sleeps before it looks up the queue's topics again. */
+    private static final Duration RECHECK = Duration.ofSeconds(20);
+
+    /** How long even a receive that does not wait retries while no leader responds. */
+    private static final Duration FAILOVER = Duration.ofSeconds(3);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    private final ShareServices services;
+    private final JobLeader local;
+    private final Map<JobRequests.Source, WaitingReceives> queues = new ConcurrentHashMap<>();
+    private final Activity activity = new Activity(System::nanoTime);
+
+    JobReceiver(ShareServices services, JobLeader local) {
+        this.services = services;
+        this.local = local;
+    }
+
+    /** Stays active while {@link #tick} has something to do. */
+    Activity activity() {
+        return activity;
+    }
+
+    /**
+     * Returns the jobs of the first leader that has any.
+     *
+     * @param wakeUp this thread's, which the caller wakes after {@code isOver} has become true
+     */
+    List<Job> receive(ReceiveJobs request, RequestContext client, WakeUp wakeUp, BooleanSupplier isOver)
+            throws InterruptedException {
+        Deadline end = Deadline.in(request.maxWait());
+        Deadline failover = Deadline.in(FAILOVER);
+        while (true) {
+            WaitingReceives queue = queueOf(request.queue(), client);
+            try {
+                Deadline recheck = Deadline.in(RECHECK);
+                do {
+                    wakeUp.reset();
+                    Round round = new Round(queue, request, client);
+                    // A job that was produced just now may not have ended its leader's watch yet.
+                    List<Job> jobs =
+                            round.run(queue.candidates(request.maxWait().isZero()), isOver);
+                    if (!jobs.isEmpty() || isOver.getAsBoolean()) {
+                        return jobs;
+                    } else if (!end.passed()) {
+                        queue.await(wakeUp, Deadline.in(end.remaining(recheck.remaining())));
+                    } else if (round.isComplete() || failover.passed()) {
+                        return round.withoutJobs();
+                    } else {
+                        Thread.sleep(RETRY_PAUSE);
+                    }
+                } while (!recheck.passed() && exist(queue.source().topics()));
+            } finally {
+                queue.leave();
+            }
+        }
+    }
+
+    private boolean exist(List<UUID> topics) {
+        return topics.stream().allMatch(id -> services.image().topic(id).isPresent());
+    }
+
+    /** One pass over the leaders that may have jobs. */
+    private final class Round {
+        private final WaitingReceives queue;
+        private final JobRequests.Take take;
+        private final Runnable checkPermissions;
+        private @Nullable Failure failure;
+        private boolean hasResponse;
+
+        Round(WaitingReceives queue, ReceiveJobs request, RequestContext client) {
+            this.queue = queue;
+            this.checkPermissions = () -> new MemberTopics(services, request.queue(), client, "ReceiveJobs")
+                    .checkMayReceive(queue.source().topics());
+            int maxBytes = (int) Math.min(
+                    MAX_BYTES,
+                    Math.ceil(services.kernel()
+                            .security()
+                            .quotas()
+                            .rate(client, QuotaType.CONSUMER_BYTE_RATE)
+                            .orElse(MAX_BYTES)));
+            this.take = new JobRequests.Take(queue.source(), request.maxJobs(), maxBytes, request.lock());
+        }
+
+        List<Job> run(List<BrokerId> leaders, BooleanSupplier isOver) throws InterruptedException {
+            List<Job> jobs = List.of();
+            if (!leaders.isEmpty()) {
+                checkPermissions.run(); // they may have been revoked during the wait
+            }
+            for (Iterator<BrokerId> next = leaders.iterator();
+                    jobs.isEmpty() && next.hasNext() && !isOver.getAsBoolean(); ) {
+                jobs = takeFrom(next.next());
+            }
+            return jobs;
+        }
+
+        private List<Job> takeFrom(BrokerId leader) throws InterruptedException {
+            try {
+                JobRequests.Taken taken = leader.equals(services.kernel().self())
+                        ? local.take(take)
+                        : JobRequests.TAKE.ask(
+                                take, call -> services.kernel().caller().askWhileReachable(leader, call, TAKE_TIMEOUT));
+                hasResponse = true;
+                if (!taken.hasMore()) {
+                    queue.watch(leader, false);
+                } else if (!taken.jobs().isEmpty()) {
+                    queue.wakeIfWork(); // together with the one that this receive wakes when it leaves, the takes
+                    // double
+                }
+                return taken.jobs();
+            } catch (RequestException e) {
+                if (!e.code().isRetriable()) {
+                    throw e;
+                }
+                failure = e.failure();
+                queue.watch(leader, true);
+                return List.of();
+            }
+        }
+
+        boolean isComplete() {
+            return failure == null;
+        }
+
+        /** An empty response must not hide that no leader could be asked. */
+        List<Job> withoutJobs() {
+            if (failure != null && !hasResponse) {
+                throw new RequestException(
+                        ErrorCode.UNAVAILABLE, "the queue is temporarily unavailable; try again: " + failure.message());
+            }
+            return List.of();
+        }
+    }
+
+    /** Checks the client's permissions on the queue's topics. The caller must {@linkplain WaitingReceives#leave leave} the result. */
+    private WaitingReceives queueOf(String queue, RequestContext client) {
+        JobRequests.Source source =
+                new JobRequests.Source(queue, new MemberTopics(services, queue, client, "ReceiveJobs").ofQueue());
+        activity.note();
+        return Objects.requireNonNull(queues.compute(
+                source,
+                (_, known) ->
+                        (known == null ? new WaitingReceives(source, leadersOf(source), this::watch) : known).enter()));
+    }
+
+    /** This broker stands in for a missing leader. It has no jobs of that partition, unless it becomes the leader. */
+    private List<BrokerId> leadersOf(JobRequests.Source source) {
+        return source.topics().stream()
+                .flatMap(id -> services.image().topic(id).stream())
+                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
+                        .mapToObj(partition -> services.kernel().directory().leader(topic.name(), partition)))
+                .map(leader -> leader.orElse(services.kernel().self()))
+                .distinct()
+                .toList();
+    }
+
+    private boolean watch(BrokerId leader, JobRequests.Source source) throws InterruptedException {
+        return leader.equals(services.kernel().self())
+                ? local.watch(source)
+                : JobRequests.WATCH.ask(
+                        source, call -> services.kernel().peers().ask(leader, call, JobLeader.WATCH.multipliedBy(2)));
+    }
+
+    /** Follows leader changes, and forgets the queues that nobody receives from. Does not block. */
+    void tick() {
+        queues.keySet().forEach(source -> queues.computeIfPresent(source, (_, queue) -> queue.isIdle() ? null : queue));
+        for (WaitingReceives queue : queues.values()) {
+            activity.note();
+            queue.setLeaders(leadersOf(queue.source()));
+        }
+    }
+}
