@@ -55,7 +55,8 @@ final class KeyDispatcher implements Dispatcher {
         List<OffsetGap> gaps = services.image()
                 .usedOffsets()
                 .gaps(state.key().topicId(), state.key().partition());
-        this.order = new KeyOrder(state, gaps, clock.get());
+        this.order =
+                new KeyOrder(state, gaps, services.loading(state, clock.get().config()));
         this.records = new GuardedPartition(order.partition());
     }
 

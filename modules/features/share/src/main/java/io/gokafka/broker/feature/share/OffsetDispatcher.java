@@ -47,7 +47,8 @@ final class OffsetDispatcher implements Dispatcher {
         List<OffsetGap> gaps = services.image()
                 .usedOffsets()
                 .gaps(state.key().topicId(), state.key().partition());
-        this.records = new GuardedPartition(new SharePartition(state, gaps, clock.get()));
+        this.records = new GuardedPartition(new SharePartition(
+                state, gaps, services.loading(state, clock.get().config())));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
@@ -129,6 +130,24 @@ final class ShareServices {
 
     SharePartition.Moment now(ShareGroupConfig config) {
         return new SharePartition.Moment(config, nanos(), clock.millis(), maxRanges);
+    }
+
+    /**
+     * The moment to compare a state's due times with. Its wall-clock time has certainly been reached, so no lock ends early.
+     *
+     * @throws RequestException {@code UNAVAILABLE} if the state may have locks and this broker does not know the time yet
+     */
+    SharePartition.Moment loading(ShareState state, ShareGroupConfig config) {
+        long reached = BrokerClock.of(clock.wall()).reachedMillis();
+        if (reached != BrokerClock.UNKNOWN) {
+            return new SharePartition.Moment(config, nanos(), reached, maxRanges);
+        }
+        if (state.ranges().stream()
+                .anyMatch(range -> range.isLocked() || (config.isOrderedByKey() && range.dueTime() != 0))) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "this broker has not compared its clock with the others yet; try again");
+        }
+        return now(config);
     }
 
     /** Records the total number of ranges in all queues. */
