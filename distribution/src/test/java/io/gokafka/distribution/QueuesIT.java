@@ -39,6 +39,7 @@ class QueuesIT {
     private static final Path EXAMPLE =
             CLONE.resolve("examples/java-client/src/main/java/org/example/orders/SendMails.java");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4}(gokafka [^#\\n]*|mvn .*)");
+    private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final int JOBS = 600;
 
     /** Five jobs, one redriven job, and the marker of the redrive's transaction. */
@@ -81,7 +82,11 @@ class QueuesIT {
                 .run(
                         directory,
                         Map.of("GOKAFKA_BOOTSTRAP_SERVER", cluster.bootstrap()),
-                        command.substring("gokafka ".length()).strip().split(" +", -1));
+                        WORD.matcher(command)
+                                .results()
+                                .skip(1)
+                                .map(word -> word.group().replace("'", ""))
+                                .toArray(String[]::new));
         assertEquals(0, result.exit(), command + "\n" + result.err());
         return result.out();
     }
