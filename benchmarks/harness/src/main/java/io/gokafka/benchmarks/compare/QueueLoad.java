@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: for one thread. Each worker has a thread of its own.
  */
-final class QueueLoad implements AutoCloseable {
+public final class QueueLoad implements AutoCloseable {
     private static final int RECORD_BYTES = 100;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration STALL = Duration.ofMinutes(1);
@@ -48,7 +48,7 @@ final class QueueLoad implements AutoCloseable {
     private long sent;
 
     /** Starts the workers. The topic is empty, and the group starts at the earliest offset. */
-    QueueLoad(Map<String, Object> client, String topic, String group, int count) {
+    public QueueLoad(Map<String, Object> client, String topic, String group, int count) {
         this.topic = topic;
         producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
         Map<String, Object> config = new HashMap<>(client);
@@ -87,7 +87,7 @@ final class QueueLoad implements AutoCloseable {
     }
 
     /** Holds the workers back, and writes a backlog. */
-    void fill(int records) throws InterruptedException {
+    public void fill(int records) throws InterruptedException {
         gate = new CountDownLatch(1);
         Thread.sleep(POLL.multipliedBy(2)); // the last polls end
         for (int i = 0; i < records; i++) {
@@ -97,7 +97,7 @@ final class QueueLoad implements AutoCloseable {
     }
 
     /** Lets the workers go, and returns the time until the whole backlog is acknowledged. */
-    Duration drain() throws IOException, InterruptedException {
+    public Duration drain() throws IOException, InterruptedException {
         long start = System.nanoTime();
         gate.countDown();
         awaitAcknowledged();

@@ -9,16 +9,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** Starts brokers of the image: the first founds the cluster, the others join it. */
 record GokafkaLaunch(
         Image image,
         Map<Node, BrokerFlags.Listeners> listeners,
         Node founder,
-        Map<String, String> settings,
+        Function<Node, Map<String, String>> settings,
         boolean foundsAtOnce)
         implements Peer.Launch {
-    static GokafkaLaunch of(Path image, List<Node> nodes, Map<String, String> settings, boolean foundsAtOnce) {
+    static GokafkaLaunch of(
+            Path image, List<Node> nodes, Function<Node, Map<String, String>> settings, boolean foundsAtOnce) {
         Map<Node, BrokerFlags.Listeners> listeners = new HashMap<>();
         for (Node node : nodes) {
             listeners.put(
@@ -46,7 +48,7 @@ record GokafkaLaunch(
         } else if (!again && !node.equals(founder)) {
             flags.join(List.of(founderGrpcAddress()));
         }
-        settings.forEach((key, value) -> flags.set(key + "=" + value));
+        settings.apply(node).forEach((key, value) -> flags.set(key + "=" + value));
         // The brokers inherit GOKAFKA_HEAP and GOKAFKA_JVM_OPTS from the benchmark.
         return image.builder(Path.of("").toAbsolutePath(), System.getenv(), flags.after(List.of("server")));
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -98,15 +99,23 @@ public final class Peer implements AutoCloseable {
         return started(new Peer(
                 "gokafka",
                 nodes,
-                GokafkaLaunch.of(image, nodes, with(settings, tls.map(TlsFolder::gokafka)), true),
+                GokafkaLaunch.of(image, nodes, _ -> with(settings, tls.map(TlsFolder::gokafka)), true),
                 tls));
+    }
+
+    /** Starts gokafka without TLS, with settings that differ between the brokers. */
+    public static Peer gokafka(Path image, Path directory, int brokers, Function<Node, Map<String, String>> settings)
+            throws IOException, InterruptedException {
+        List<Node> nodes = nodes(directory, brokers);
+        return started(new Peer("gokafka", nodes, GokafkaLaunch.of(image, nodes, settings, true), Optional.empty()));
     }
 
     /** Starts one broker as a user would, so with its {@code founding-wait}. */
     public static Peer singleGokafka(Path image, Path directory, Map<String, String> settings)
             throws IOException, InterruptedException {
         List<Node> nodes = nodes(directory, 1);
-        return started(new Peer("gokafka", nodes, GokafkaLaunch.of(image, nodes, settings, false), Optional.empty()));
+        return started(
+                new Peer("gokafka", nodes, GokafkaLaunch.of(image, nodes, _ -> settings, false), Optional.empty()));
     }
 
     /**
