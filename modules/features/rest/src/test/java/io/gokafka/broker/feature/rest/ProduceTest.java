@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -20,6 +21,7 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.broker.lifecycle.HttpReply;
 import io.gokafka.broker.lifecycle.WholeBrokers;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +162,26 @@ final class ProduceTest {
         broker.retry(new AlterTopicConfig(client.topic(), List.of(), true, false));
         assertStored("[{partition: 0, offset: 0}, {partition: 1, offset: 0}]", client.post("k", body));
         assertEquals(2, client.records().size());
+    }
+
+    @Test
+    void requestsAndResponsesMatchTheOpenApiDescription() throws IOException, InterruptedException {
+        String topic = topic(2, Map.of("max.message.bytes", "1024")).topic();
+        String route = "/v1/topics/{topic}/records";
+        String body = """
+                {'keyFormat': 'json', 'records': [
+                  {'partition': 0, 'key': [1], 'tombstone': true, 'headers': [{'name': 'a', 'value': 'b'}, {'name': 'c', 'valueBase64': ''}]},
+                  {'partition': 1, 'keyBase64': '', 'value': '%s'}]}""";
+        try (DescribedClient client = new DescribedClient(broker.address(BrokerInfo.REST))) {
+            assertEquals(
+                    200,
+                    client.post(route, topic, body.formatted("a"), "Idempotency-Key", "k")
+                            .status());
+            client.post(route, topic, body.formatted("b"), "Idempotency-Key", "k")
+                    .assertError(422, "IDEMPOTENCY_KEY_REUSED", "use a new key");
+            client.post(route, topic, body.formatted("b".repeat(2000)))
+                    .assertError(413, "PARTIALLY_STORED", "only the records that have an error");
+        }
     }
 
     @Test
