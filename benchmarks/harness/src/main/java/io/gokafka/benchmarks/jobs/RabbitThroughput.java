@@ -51,6 +51,7 @@ final class RabbitThroughput implements Duel.Contender {
             // Side by side, because each subscription is a replicated write that would queue behind the jobs.
             channels.forEach(channel -> crew.start(Thread.ofVirtual(), () -> consume(channel, crew)));
             Map<String, Double> figures = backlog.drain(crew, jobs);
+            figures.remove(Duel.COMPILING); // Erlang compiles its code while loading it
             Thread.sleep(LAST_ACKNOWLEDGMENTS);
             crew.check();
             return figures;
