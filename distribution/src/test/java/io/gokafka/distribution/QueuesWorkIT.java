@@ -87,6 +87,7 @@ class QueuesWorkIT {
     }
 
     @Test
+    @Tag("long")
     void aSecondCtrlCStopsTheCommandAndReleasesItsJob() throws Exception {
         Process worker = startSlowJob();
         worker.destroy();
@@ -99,6 +100,7 @@ class QueuesWorkIT {
     }
 
     @Test
+    @Tag("long")
     void aKilledWorkersCommandEndsAndItsJobRunsElsewhere() throws Exception {
         startSlowJob("--lock", "2s").destroyForcibly();
         Await.until("the command is gone", TestCluster.TIMEOUT, () -> !isCommandRunning());

@@ -228,7 +228,7 @@ final class QueuesWorkTest {
 
     @Test
     void mistakesAreExplained() {
-        assertFails(2, "COMMAND is missing", "q", "--");
+        assertFails(2, "COMMAND is missing; usage: gokafka queues work NAME [FLAGS] -- COMMAND...\n", "q", "--");
         assertFails(2, "put -- before the command", "q", "true", "--debug");
         assertFails(2, "--concurrency must be", "q", "--concurrency", "0", "--", "true");
         assertFails(2, "--lock must be", "q", "--lock", "13h", "--", "true");

@@ -46,7 +46,8 @@ public record CommandSpec(String name, Chapter chapter) {
 
     /** The usage line. */
     public String usage() {
-        return "gokafka " + name + (arguments().isEmpty() ? "" : " " + arguments()) + " [FLAGS]";
+        String words = "gokafka " + name + (arguments().isEmpty() ? "" : " " + arguments());
+        return words.contains(" -- ") ? words.replace(" -- ", " [FLAGS] -- ") : words + " [FLAGS]";
     }
 
     /** All flags, in the order that the help lists them. */
