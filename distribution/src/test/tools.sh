@@ -57,3 +57,6 @@ if [ ! -x "$here/target/object-stores/bin/weed" ]; then
   command -v micromamba >/dev/null && micromamba create -y -q -p "$here/target/object-stores" -c conda-forge seaweedfs=4.18 rclone >/dev/null ||
     echo "NOT INSTALLED: SeaweedFS and rclone, which come from conda-forge by micromamba. Tests of S3 need SeaweedFS." >&2
 fi
+
+{ command -v g++ >/dev/null && command -v make >/dev/null || install g++ make; } && "$here/src/test/librdkafka.sh" ||
+  echo "NOT INSTALLED: librdkafka 2.16, which is compiled from an npm package. Tests of its share consumer need it." >&2
