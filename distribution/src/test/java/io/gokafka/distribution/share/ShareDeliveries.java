@@ -126,14 +126,17 @@ final class ShareDeliveries {
         }
     }
 
+    /** The first three records only bring the worker up to speed, because gokafka starts it with one record and then two. */
     static List<String> recordLimit(Kafka kafka, String name) {
         try (Queue queue = new Queue(kafka, name, 1)) {
+            kafka.fill(name, 0, 3);
             try (var producer = kafka.producer("linger.ms", 60_000, "compression.type", "gzip")) {
                 IntStream.range(0, 7).forEach(i -> {
                     var _ = producer.send(new ProducerRecord<>(name, 0, "k", "v" + i));
                 });
             }
             try (var worker = queue.worker("share.acquire.mode", "record_limit", "max.poll.records", 3)) {
+                Queue.accept(worker, 3);
                 return IntStream.range(0, 3)
                         .mapToObj(_ -> Queue.accept(worker, 1).toString())
                         .toList();

@@ -1,7 +1,12 @@
 package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.client.Delivery;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.QueueConfig;
+import io.gokafka.client.QueueConsumer;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.distribution.fixture.Queue;
@@ -34,12 +39,21 @@ record SampleOrderedQueue(TestCluster cluster, String name) implements SamplePar
         }
     }
 
-    /** An unordered queue would deliver both jobs in the first poll. */
+    /** An unordered queue would deliver both jobs at once to gokafka's client, which it does not pace. */
     @Override
     public void resume() {
+        try (GokafkaClient client = cluster.connect();
+                QueueConsumer worker = client.queueConsumer(QueueConfig.of(name, name))) {
+            List<Delivery> jobs = worker.receive(10, Kafka.TIMEOUT);
+            assertEquals(
+                    List.of("1#1"),
+                    jobs.stream()
+                            .map(job -> job.record().offset() + "#" + job.count())
+                            .toList());
+            assertTrue(Kafka.get(jobs.getFirst().accept()).isConfirmed());
+        }
         try (Queue queue = Queue.existing(Kafka.of(cluster), name);
                 var worker = queue.worker()) {
-            assertEquals(List.of("1#1"), Queue.accept(worker, 1));
             assertEquals(List.of("2#1"), Queue.accept(worker, 1));
         }
     }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class QueueWorker extends Loop {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int MAX_RECORDS = 100;
+    private static final int MAX_EXPIRING_RECORDS = 3;
     private static final Duration BETWEEN_MISHAPS = Duration.ofSeconds(8);
     /** One record in so many is released by every worker, until the record has used up its deliveries. */
     private static final int POISON_ONE_IN = 200;
@@ -76,7 +77,7 @@ final class QueueWorker extends Loop {
                 case 0 -> crash(held);
                 case 1 -> renew(open, held);
                 default -> {
-                    pause(Queues.LOCK.multipliedBy(3).dividedBy(2));
+                    pause(stall(held.size()));
                     acknowledge(open, held);
                 }
             }
@@ -84,6 +85,16 @@ final class QueueWorker extends Loop {
             end();
             throw e;
         }
+    }
+
+    /**
+     * A live worker's locks last one lock duration for each record, plus 2 s. Only a small poll can outlast that without holding up the run, so
+     * a larger one stalls just long enough to need its prolonged locks.
+     */
+    private static Duration stall(int records) {
+        return records <= MAX_EXPIRING_RECORDS
+                ? Queues.LOCK.multipliedBy(records + 1L).plusSeconds(1)
+                : Queues.LOCK.multipliedBy(3).dividedBy(2);
     }
 
     private KafkaShareConsumer<String, String> open() {
