@@ -110,6 +110,9 @@ public final class Agent implements ClassFileTransformer {
             return Optional.of(ClassTransform.dropping(element -> element instanceof MethodModel method
                     && !method.methodName().equalsString("createConfig")));
         }
+        if (name.equals("io/gokafka/broker/feature/share/WorkerPace")) {
+            return Optional.of(unpaced());
+        }
         return name.startsWith("io/gokafka/transport/kafka/")
                 ? Optional.of(nodeIdsFromZero())
                 : Optional.ofNullable(HOOKED.get(name))
@@ -118,17 +121,33 @@ public final class Agent implements ClassFileTransformer {
                         .or(() -> SmallSegments.changeOf(name));
     }
 
+    /** Nearly every test of share sessions expects ten records in its first fetch, and would end there if it got only one. */
+    private static ClassTransform unpaced() {
+        return Wording.beforeReturn("maxJobsOfPoll", code -> code.pop2().loadConstant(Long.MAX_VALUE));
+    }
+
     /** The tests count brokers from 0, and gokafka counts from 1. A method reference to the number would be missed. */
     private static ClassTransform nodeIdsFromZero() {
         return ClassTransform.transformingMethodBodies(
-                method ->
-                        method.code().stream().flatMap(CodeModel::elementStream).anyMatch(Agent::readsNodeId),
+                method -> method.code().stream()
+                        .flatMap(CodeModel::elementStream)
+                        .anyMatch(element -> readsNodeId(element) || takesNodeId(element)),
                 (code, element) -> {
+                    if (takesNodeId(element)) {
+                        code.iconst_1().iadd();
+                    }
                     code.with(element);
                     if (readsNodeId(element)) {
                         code.iconst_1().isub();
                     }
                 });
+    }
+
+    /** In {@code ApiVersions}, a client names the broker that it expects. The node id is the last argument. */
+    private static boolean takesNodeId(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && call.owner().asInternalName().endsWith("/TopicDirectory$Owner")
+                && call.name().equalsString(ConstantDescs.INIT_NAME);
     }
 
     private static boolean readsNodeId(CodeElement element) {
