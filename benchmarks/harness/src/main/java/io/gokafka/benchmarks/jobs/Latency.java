@@ -20,8 +20,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 final class Latency implements Duel.Contender, AutoCloseable {
     private static final int RATE = 200;
 
-    /** The steady rate alone would take many minutes to get the code compiled. */
-    private static final int FIRST_BURST = 20_000;
+    /** The first run starts with bursts for this many run times, because the steady rate would take minutes to get the code compiled. */
+    private static final int BURST_TIMES = 4;
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -83,7 +83,10 @@ final class Latency implements Duel.Contender, AutoCloseable {
     @Override
     public Map<String, Double> run(Duration time) throws IOException, InterruptedException {
         if (sent == 0) {
-            send(10 * RATE, FIRST_BURST);
+            long end = System.nanoTime() + BURST_TIMES * time.toNanos();
+            while (end - System.nanoTime() > 0) {
+                send(10 * RATE, RATE);
+            }
         }
         latencyNanos.clear();
         CpuTime before = cluster.cpu();
