@@ -46,7 +46,7 @@ public enum QueueRule {
     KEY_OVERLAP,
     /** No job is delivered while a receipt's lock or confirmed extension lasts, even by the next leader. */
     RECEIPT_LOCK,
-    /** No broker rejects a receipt while its lock lasts. */
+    /** No broker rejects an extension, accept or reject while the receipt's lock lasts. */
     RECEIPT_IS_HONORED,
     /** A delivery with a receipt counts, also for the next leader, unless the job is returned. */
     RECEIPT_IS_COUNTED,

@@ -21,6 +21,11 @@ public final class Receipt {
             return settlement.equals(Optional.of(expected));
         }
 
+        /** Whether it makes the job available again. */
+        boolean givesBack() {
+            return is(Settlement.Outcome.RELEASE) || is(Settlement.Outcome.RETURN);
+        }
+
         @Override
         public String toString() {
             return "%s at %.4f s: %s".formatted(settlement.map(Enum::name).orElse("EXTEND"), sentAt / 1e9, outcome);
@@ -48,7 +53,11 @@ public final class Receipt {
      *
      * @throws IllegalStateException if it differs from an unconfirmed earlier one, because nobody could tell which of them stands
      */
-    public void settled(Settlement.Outcome as, long sentAt, long answeredAt, Outcome outcome) {
+    public void settled(Settlement.Outcome as, long sentAt, long answeredAt, Outcome reported) {
+        // A broker retries across a leader change, so the rejection may be for a redelivery that this request has
+        // caused.
+        boolean givesBack = as == Settlement.Outcome.RELEASE || as == Settlement.Outcome.RETURN;
+        Outcome outcome = givesBack && reported == Outcome.NO_EFFECT ? Outcome.UNKNOWN : reported;
         uses.add(new Use(Optional.of(as), sentAt, outcome, isHeld(answeredAt)));
         if (delivery.isConfirmed()) {
             return;

@@ -53,11 +53,15 @@ final class ReceiptRules {
         }
         if (isRedelivery) {
             require(QueueRule.RECEIPT_IS_COUNTED, other.count() > held.count() - (held.mayBeReturned() ? 1 : 0), both);
-            require(
-                    QueueRule.STALE_RECEIPT,
-                    receipt.uses().stream()
-                            .noneMatch(use -> use.outcome() == Outcome.CONFIRMED && use.sentAt() > arrival),
-                    both);
+            // A new leader may not know of a session's delivery, and then takes a repeated release for what it is.
+            boolean mayRepeat = other.receipt().isEmpty()
+                    && !other.isConfirmed()
+                    && held.isConfirmed()
+                    && held.acknowledgedAt() < arrival;
+            for (Use use : receipt.uses()) {
+                boolean isStale = use.sentAt() > arrival && !(mayRepeat && use.givesBack());
+                require(QueueRule.STALE_RECEIPT, !isStale || use.outcome() != Outcome.CONFIRMED, both);
+            }
         }
     }
 

@@ -124,11 +124,29 @@ class ReceiptRulesTest {
         Receipt receipt = receive(1, 1);
         settle(receipt, RELEASE, 2, CONFIRMED);
         settle(receipt, RELEASE, 3, CONFIRMED);
-        fetch(2, 5);
+        receive(2, 5);
         settle(receipt, RELEASE, 6, NO_EFFECT);
         assertBroken();
         settle(receipt, RELEASE, 7, CONFIRMED);
         assertBroken(QueueRule.STALE_RECEIPT);
+    }
+
+    @Test
+    void onlyAReleaseMayBeRepeatedAfterADeliveryThatANewLeaderHasForgotten() {
+        Receipt receipt = receive(1, 1);
+        settle(receipt, RELEASE, 2, CONFIRMED);
+        fetch(2, 5);
+        settle(receipt, RELEASE, 6, CONFIRMED);
+        assertBroken();
+        settle(receipt, ACCEPT, 7, CONFIRMED);
+        assertBroken(QueueRule.STALE_RECEIPT);
+    }
+
+    @Test
+    void aRejectedReturnMayHaveWorkedOnTheBrokersFirstAttempt() {
+        settle(receive(1, 1), RETURN, 2, NO_EFFECT);
+        receive(1, 3);
+        assertBroken();
     }
 
     @Test
