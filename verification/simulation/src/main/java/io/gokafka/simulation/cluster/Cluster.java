@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.api.request.Requests;
 import io.gokafka.simulation.Engine;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.kafka.Dialer;
@@ -78,10 +79,17 @@ final class Cluster {
                 return at(host).filter(broker -> broker.kafkaPort.isPresent())
                         .map(broker -> new KafkaConnection(Cluster.this, node, broker));
             }
+
+            @Override
+            public Optional<Requests> nativePort(String host) {
+                return at(host).filter(broker -> broker.nativePort.isPresent())
+                        .map(broker -> new NativeCalls(Cluster.this, node)
+                                .broker(broker.machine().address(Machine.NATIVE_PORT)));
+            }
         };
     }
 
-    /** Completes with the machine whose broker gets the next request of a Kafka API. */
+    /** Completes with the machine whose broker gets the next request of a Kafka API, or its sessionless counterpart. */
     CompletableFuture<Machine> nextRequest(ApiKeys api) {
         return nextRequests.computeIfAbsent(api, _ -> new CompletableFuture<>());
     }
@@ -182,7 +190,7 @@ final class Cluster {
         return operator;
     }
 
-    /** How many of a thousand requests of Kafka clients are held up on their way. */
+    /** How many of a thousand requests of clients are held up on their way. */
     int heldRequestsPerMille() {
         return heldRequestsPerMille;
     }

@@ -62,7 +62,7 @@ public final class DowntimeRun extends BrokersRun {
     Plan plan(Cluster cluster) {
         Operator operator = new Operator(cluster);
         if (cluster.chance().below(3) == 0) {
-            QueueWorkload queues = new QueueWorkload(cluster, QueueMode.UNORDERED);
+            QueueWorkload queues = new QueueWorkload(cluster, QueueMode.UNORDERED, new QueueWorkload.Workers(4, 0));
             return new Plan(
                     () -> {
                         script(cluster, operator, () -> queues.start(operator), queues.services());

@@ -1,6 +1,7 @@
 package io.gokafka.simulation.cluster;
 
 import io.gokafka.simulation.QueueMode;
+import io.gokafka.simulation.cluster.QueueWorkload.Workers;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
@@ -14,9 +15,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * One short run of whole brokers with a share group. Faults follow each other closely, and aim at fetches and
  * acknowledgements. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  *
- * <p>The cluster has three or four brokers, two producers and four workers. The seed chooses the lock's duration, the
- * delivery limit and the retry backoff. Each {@link io.gokafka.kit.queue.QueueRule} must hold, and no worker may get an
- * error that Kafka's share consumer would throw from {@code poll}.
+ * <p>The cluster has three or four brokers, two producers and up to six workers. The seed chooses whether the workers
+ * use Kafka's protocol, receipts or both, as well as the lock's duration, the delivery limit and the retry backoff. Each
+ * {@link io.gokafka.kit.queue.QueueRule} must hold. No worker may get an error that Kafka's share consumer would throw
+ * from {@code poll}, and a sessionless request may fail only with a retriable error.
  *
  * <p>{@link QueueMode} chooses an ordered queue. Killed, frozen, cut off and restarted brokers are then among the faults
  * of each seed. In a quarter of the seeds of {@code ORDERED}, compaction removes jobs.
@@ -30,6 +32,8 @@ public final class QueueRun extends BrokersRun {
     private static final int LARGE_JOBS = 100_000;
     private static final int JOBS_BETWEEN_FAULTS = 10_000;
     private static final List<Fault> LEADER_CHANGES = List.of(Fault.CRASH, Fault.PAUSE, Fault.ISOLATE, Fault.RESTART);
+    private static final Workers MIXED = new Workers(3, 3);
+    private static final List<Workers> MIXES = List.of(MIXED, MIXED, MIXED, new Workers(4, 0), new Workers(0, 4));
     private static final Faults.Aim AIM = new Faults.Aim(
             List.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_ACKNOWLEDGE), Duration.ofMillis(800));
 
@@ -72,7 +76,8 @@ public final class QueueRun extends BrokersRun {
 
     @Override
     Plan plan(Cluster cluster) {
-        QueueWorkload workload = new QueueWorkload(cluster, mode);
+        QueueWorkload workload = new QueueWorkload(
+                cluster, mode, mode == QueueMode.UNORDERED || mode == QueueMode.ORDERED ? cluster.any(MIXES) : MIXED);
         return new Plan(() -> script(cluster, workload), workload::accepted, () -> "\n" + workload);
     }
 

@@ -3,9 +3,11 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.kit.queue.Allowance;
@@ -27,6 +29,7 @@ import io.gokafka.simulation.kafka.IdempotentWriter;
 import io.gokafka.simulation.kafka.LedgerWriter;
 import io.gokafka.simulation.kafka.Library;
 import io.gokafka.simulation.kafka.QueueWorker;
+import io.gokafka.simulation.kafka.ReceiptWorker;
 import io.gokafka.simulation.runtime.Story;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +49,6 @@ final class QueueWorkload {
             List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
     private static final TopicPartition DEAD_LETTERS = new TopicPartition("dlq.jobs", 0);
     private static final String DELAY = "delivery.delay.ms";
-    private static final int WORKERS = 4;
     private static final Duration WRITERS_PAUSE = Duration.ofMillis(900);
     private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
     private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
@@ -54,8 +56,12 @@ final class QueueWorkload {
 
     private static final int LARGE_BATCH_RECORDS = 500;
 
+    /** How many workers use Kafka's protocol, and how many use receipts. */
+    record Workers(int withSession, int sessionless) {}
+
     private final Cluster cluster;
     private final QueueMode mode;
+    private final Workers mix;
     private final Optional<JobKeys> keys;
     private final ClientHistory history;
     private final Map<String, String> settings = new TreeMap<>();
@@ -64,9 +70,10 @@ final class QueueWorkload {
     private final Set<Allowance> allowances = EnumSet.of(Allowance.LOST_DELIVERIES, Allowance.REPEATED_DEATHS);
     private final Fetcher auditor;
 
-    QueueWorkload(Cluster cluster, QueueMode mode) {
+    QueueWorkload(Cluster cluster, QueueMode mode, Workers mix) {
         this.cluster = cluster;
         this.mode = mode;
+        this.mix = mix;
         boolean isLarge = mode == QueueMode.LARGE;
         keys = keysOf(mode, cluster.scenario().isCompacted());
         history = keys.map(each -> new ClientHistory(each::of)).orElseGet(ClientHistory::new);
@@ -74,6 +81,7 @@ final class QueueWorkload {
         int lockMillis = cluster.any(mode == QueueMode.ORDERED ? List.of(300, 2_000, 6_000) : List.of(300, 800, 2_000));
         int pauseMillis = cluster.any(List.of(0, 50, 300));
         int deliveryLimit = cluster.any(List.of(2, 3, 5));
+        settings.put("share.queue.topics", TOPIC);
         settings.put("share.auto.offset.reset", "earliest");
         settings.put("share.isolation.level", "read_committed");
         settings.put("share.record.lock.duration.ms", String.valueOf(lockMillis));
@@ -110,10 +118,14 @@ final class QueueWorkload {
                         history,
                         cluster.scenario().transactionTimeout(),
                         JOBS));
-        QueueWorker.Queue queue =
-                new QueueWorker.Queue(GROUP, TOPIC, Duration.ofMillis(lockMillis), isLarge ? LARGE_BATCH_RECORDS : 12);
-        for (int i = 1; i <= WORKERS; i++) {
+        QueueWorker.Queue queue = new QueueWorker.Queue(
+                GROUP, TOPIC, JOBS.size(), Duration.ofMillis(lockMillis), isLarge ? LARGE_BATCH_RECORDS : 12);
+        for (int i = 1; i <= mix.withSession; i++) {
             workers.add(new QueueWorker("worker" + i, cluster.newClientNode(), history, queue, cluster::leaderTerm));
+        }
+        for (int i = 1; i <= mix.sessionless; i++) {
+            workers.add(
+                    new ReceiptWorker("receiver" + i, cluster.newClientNode(), history, queue, cluster::leaderTerm));
         }
     }
 
@@ -169,6 +181,10 @@ final class QueueWorkload {
                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
                 .toList();
         operator.insist(new AlterGroupConfig(GROUP, changes, false, false), ErrorCode.INVALID_CONFIG);
+        if (mix.sessionless > 0) { // as "queues create" does; only a member creates the group by itself
+            var _ = operator.answer(new FindCoordinator(GROUP)); // creates the topic of the groups
+            operator.insist(new AlterShareOffsets(GROUP, Map.of()), ErrorCode.GROUP_NOT_EMPTY);
+        }
         writers.forEach(writer -> writer.start(WRITERS_PAUSE));
         workers.forEach(worker -> worker.start(WORKERS_PAUSE));
     }

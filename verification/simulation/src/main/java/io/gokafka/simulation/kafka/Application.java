@@ -7,7 +7,7 @@ import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** A program that uses a Kafka client in a process of its own, one step after the other. */
+/** A program that uses a client in a process of its own, one step after the other. */
 public abstract class Application {
     final String name;
     final Library library;

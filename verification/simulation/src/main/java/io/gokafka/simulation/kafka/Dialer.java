@@ -1,5 +1,6 @@
 package io.gokafka.simulation.kafka;
 
+import io.gokafka.api.request.Requests;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,4 +11,7 @@ public interface Dialer {
 
     /** Opens a connection; empty when nothing listens at the address. */
     Optional<Connection> connect(String host);
+
+    /** The native API of a broker; empty when nothing listens at the address. */
+    Optional<Requests> nativePort(String host);
 }

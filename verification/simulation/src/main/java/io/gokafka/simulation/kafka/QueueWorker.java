@@ -29,11 +29,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 public final class QueueWorker extends Application {
 
     private static final int MAX_FETCHES_PER_STEP = 3;
+    private static final int MAX_STALLED_LOCKS = 4;
     /** One record in so many is released by every worker, until the record has used up its deliveries. */
     private static final int POISON_ONE_IN = 12;
 
     /** The share group, its topic, how long its locks last, and the most records that a fetch asks for. */
-    public record Queue(String group, String topic, Duration lockDuration, int maxRecords) {}
+    public record Queue(String group, String topic, int partitions, Duration lockDuration, int maxRecords) {}
 
     private final Queue queue;
     private final LeaderTerms terms;
@@ -193,7 +194,9 @@ public final class QueueWorker extends Application {
         }
         if (blunders(14)) {
             Story.tell(() -> "stalls");
-            Thread.sleep(Duration.ofNanos(chance.between(lock * 9 / 10, lock * 3 / 2)));
+            // A live member's locks last one lock duration for each record that it holds.
+            long allowed = lock * (1 + chance.below(Math.min(held.size(), MAX_STALLED_LOCKS)));
+            Thread.sleep(Duration.ofNanos(allowed + chance.between(-lock / 10, lock / 2)));
         } else if (blunders(14)) {
             Thread.sleep(Duration.ofNanos(lock * 3 / 4));
             long sentAt = System.nanoTime();
@@ -218,9 +221,12 @@ public final class QueueWorker extends Application {
         return true;
     }
 
+    static boolean isPoison(Delivery delivery) {
+        return Math.floorMod(delivery.job().hashCode(), POISON_ONE_IN) == 0;
+    }
+
     private AcknowledgeType decide(Delivery delivery) {
-        boolean isPoison = Math.floorMod(delivery.job().hashCode(), POISON_ONE_IN) == 0;
-        if (blunders(isPoison ? 1 : 8)) {
+        if (blunders(isPoison(delivery) ? 1 : 8)) {
             return AcknowledgeType.RELEASE;
         }
         return blunders(12) ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
