@@ -36,5 +36,15 @@
       <artifactId>gokafka-schema-formats</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-group</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-share</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
