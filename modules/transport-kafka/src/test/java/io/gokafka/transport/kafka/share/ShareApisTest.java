@@ -118,7 +118,7 @@ final class ShareApisTest {
                         Duration.ZERO,
                         MAX_BYTES,
                         500,
-                        ShareFetch.AcquireMode.RECORD_LIMIT),
+                        ShareFetch.AcquireMode.PACED_LIMIT),
                 asked(fetch((byte) 1, (byte) 3).setShareAcquireMode((byte) 1)));
     }
 
