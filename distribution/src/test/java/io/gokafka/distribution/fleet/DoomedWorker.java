@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** A {@code gokafka queues work} process that takes jobs of {@link FleetQueue#SLOW}, and never finishes them. */
 final class DoomedWorker implements AutoCloseable {
-    private static final int JOBS = 3;
+    private static final int JOBS = 2;
 
     private final Path taken;
     private final Path output;

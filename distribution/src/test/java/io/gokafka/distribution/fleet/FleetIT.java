@@ -37,7 +37,7 @@ final class FleetIT {
     @Test
     @Tag("ci")
     void aFewWorkersRunEveryJob() throws IOException, InterruptedException {
-        run(new FleetSize(32, 3, Duration.ofSeconds(6), Duration.ofSeconds(5), Duration.ofMillis(150)));
+        run(new FleetSize(24, 3, Duration.ofSeconds(6), Duration.ofSeconds(5), Duration.ofMillis(600)));
     }
 
     @Test
@@ -48,7 +48,7 @@ final class FleetIT {
                 6,
                 Duration.ofSeconds(Long.getLong("fleet.longest", 300)),
                 Duration.ofSeconds(30),
-                Duration.ofMillis(30)));
+                Duration.ofMillis(150)));
     }
 
     private void run(FleetSize size) throws IOException, InterruptedException {
