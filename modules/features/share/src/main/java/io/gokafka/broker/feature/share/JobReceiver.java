@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +31,6 @@ final class JobReceiver {
 
     private static final int MAX_BYTES = 1 << 20;
 
-    /** Longer than a leader waits for a load and then for its write. */
-    private static final Duration TAKE_TIMEOUT = Duration.ofSeconds(12);
-
     /** The longest that a receive sleeps before it looks up the queue's topics again. */
     private static final Duration RECHECK = Duration.ofSeconds(20);
 
@@ -44,13 +40,13 @@ final class JobReceiver {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private final ShareServices services;
-    private final JobLeader local;
+    private final JobLeaders leaders;
     private final Map<JobRequests.Source, WaitingReceives> queues = new ConcurrentHashMap<>();
     private final Activity activity = new Activity(System::nanoTime);
 
-    JobReceiver(ShareServices services, JobLeader local) {
+    JobReceiver(ShareServices services, JobLeaders leaders) {
         this.services = services;
-        this.local = local;
+        this.leaders = leaders;
     }
 
     /** Stays active while {@link #tick} has something to do. */
@@ -119,12 +115,12 @@ final class JobReceiver {
             this.take = new JobRequests.Take(queue.source(), request.maxJobs(), maxBytes, request.lock());
         }
 
-        List<Job> run(List<BrokerId> leaders, BooleanSupplier isOver) throws InterruptedException {
+        List<Job> run(List<BrokerId> candidates, BooleanSupplier isOver) throws InterruptedException {
             List<Job> jobs = List.of();
-            if (!leaders.isEmpty()) {
+            if (!candidates.isEmpty()) {
                 checkPermissions.run(); // they may have been revoked during the wait
             }
-            for (Iterator<BrokerId> next = leaders.iterator();
+            for (Iterator<BrokerId> next = candidates.iterator();
                     jobs.isEmpty() && next.hasNext() && !isOver.getAsBoolean(); ) {
                 jobs = takeFrom(next.next());
             }
@@ -133,10 +129,7 @@ final class JobReceiver {
 
         private List<Job> takeFrom(BrokerId leader) throws InterruptedException {
             try {
-                JobRequests.Taken taken = leader.equals(services.kernel().self())
-                        ? local.take(take)
-                        : JobRequests.TAKE.ask(
-                                take, call -> services.kernel().caller().askWhileReachable(leader, call, TAKE_TIMEOUT));
+                JobRequests.Taken taken = leaders.take(leader, take);
                 hasResponse = true;
                 if (!taken.hasMore()) {
                     queue.watch(leader, false);
@@ -176,26 +169,8 @@ final class JobReceiver {
         activity.note();
         return Objects.requireNonNull(queues.compute(
                 source,
-                (_, known) ->
-                        (known == null ? new WaitingReceives(source, leadersOf(source), this::watch) : known).enter()));
-    }
-
-    /** This broker stands in for a missing leader. It has no jobs of that partition, unless it becomes the leader. */
-    private List<BrokerId> leadersOf(JobRequests.Source source) {
-        return source.topics().stream()
-                .flatMap(id -> services.image().topic(id).stream())
-                .flatMap(topic -> IntStream.range(0, topic.partitionCount())
-                        .mapToObj(partition -> services.kernel().directory().leader(topic.name(), partition)))
-                .map(leader -> leader.orElse(services.kernel().self()))
-                .distinct()
-                .toList();
-    }
-
-    private boolean watch(BrokerId leader, JobRequests.Source source) throws InterruptedException {
-        return leader.equals(services.kernel().self())
-                ? local.watch(source)
-                : JobRequests.WATCH.ask(
-                        source, call -> services.kernel().peers().ask(leader, call, JobLeader.WATCH.multipliedBy(2)));
+                (_, known) -> (known == null ? new WaitingReceives(source, leaders.of(source), leaders::watch) : known)
+                        .enter()));
     }
 
     /** Follows leader changes, and forgets the queues that nobody receives from. Does not block. */
@@ -203,7 +178,7 @@ final class JobReceiver {
         queues.keySet().forEach(source -> queues.computeIfPresent(source, (_, queue) -> queue.isIdle() ? null : queue));
         for (WaitingReceives queue : queues.values()) {
             activity.note();
-            queue.setLeaders(leadersOf(queue.source()));
+            queue.setLeaders(leaders.of(queue.source()));
         }
     }
 }

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -31,7 +30,6 @@ import java.util.function.Function;
 final class ReceiptRouter {
     private static final Duration RETRY_TIME = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(25);
-    private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     /** One receipt of a request. */
     private static final class Item {
@@ -52,14 +50,14 @@ final class ReceiptRouter {
         }
     }
 
-    private record Routed(Item item, ReceiptCommand command, TopicPartition partition) {}
+    private record Routed(Item item, ReceiptCommand command) {}
 
     private final ShareServices services;
-    private final JobLeader local;
+    private final JobLeaders leaders;
 
-    ReceiptRouter(ShareServices services, JobLeader local) {
+    ReceiptRouter(ShareServices services, JobLeaders leaders) {
         this.services = services;
-        this.local = local;
+        this.leaders = leaders;
     }
 
     List<ReceiptFailure> settle(String queue, List<Settlement> settlements, RequestContext client)
@@ -113,11 +111,11 @@ final class ReceiptRouter {
             try {
                 Receipt receipt = Receipt.decode(queue, item.receipt);
                 TopicPartition partition = partitionOf(receipt, topics);
-                BrokerId leader = leaderOf(partition)
+                BrokerId leader = leaders.leaderOf(receipt)
                         .orElseThrow(() ->
                                 new RequestException(ErrorCode.NO_LEADER, partition + " has no leader; try again"));
                 byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
-                        .add(new Routed(item, item.command.apply(receipt), partition));
+                        .add(new Routed(item, item.command.apply(receipt)));
             } catch (RequestException e) {
                 item.failure = Optional.of(e.failure());
             }
@@ -144,20 +142,10 @@ final class ReceiptRouter {
         return new TopicPartition(topic.get().name(), receipt.partition());
     }
 
-    private Optional<BrokerId> leaderOf(TopicPartition partition) {
-        return services.kernel().directory().leader(partition.topic(), partition.partition());
-    }
-
     private void send(String queue, BrokerId leader, List<Routed> routed) throws InterruptedException {
-        JobRequests.Commands commands = new JobRequests.Commands(
-                queue, routed.stream().map(Routed::command).toList());
-        BooleanSupplier leads =
-                () -> leaderOf(routed.getFirst().partition).map(leader::equals).orElse(true);
         try {
-            List<Optional<Failure>> outcomes = leader.equals(services.kernel().self())
-                    ? local.apply(commands)
-                    : JobRequests.APPLY.ask(
-                            commands, call -> services.kernel().peers().askWhile(leads, leader, call, TIMEOUT));
+            List<Optional<Failure>> outcomes = leaders.apply(
+                    leader, queue, routed.stream().map(Routed::command).toList());
             for (int i = 0; i < routed.size(); i++) {
                 routed.get(i).item.failure = outcomes.get(i);
             }

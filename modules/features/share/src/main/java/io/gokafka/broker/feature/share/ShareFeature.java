@@ -164,8 +164,9 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
     private static void installJobs(
             FeatureContext context, ShareServices services, ShareQueues queues, FairShare fair) {
         JobLeader leader = new JobLeader(services, queues);
-        JobReceiver receiver = new JobReceiver(services, leader);
-        JobHandlers handlers = new JobHandlers(services, receiver, new ReceiptRouter(services, leader), fair);
+        JobLeaders leaders = new JobLeaders(services, leader);
+        JobReceiver receiver = new JobReceiver(services, leaders);
+        JobHandlers handlers = new JobHandlers(services, receiver, new ReceiptRouter(services, leaders), fair);
         leader.addTo(context.requests());
         handlers.addTo(context.requests());
         context.addJob(Worker.whileActive("share-receives", JobReceiver.INTERVAL, receiver.activity(), receiver::tick));

@@ -22,6 +22,9 @@ import java.util.Set;
 final class WaitingReceives {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
+    /** Receives that arrive together start at the same leader, so that their takes and settlements can be batched. */
+    private static final Duration TURN = Duration.ofMillis(100);
+
     /** Sends one {@link JobRequests#WATCH}. Throws {@link RequestException}. */
     interface Watcher {
         boolean watch(BrokerId leader, JobRequests.Source source) throws InterruptedException;
@@ -33,6 +36,7 @@ final class WaitingReceives {
     private final Set<BrokerId> watched = new HashSet<>();
     private List<BrokerId> leaders;
     private int turn;
+    private Deadline turnEnd = Deadline.in(TURN);
     private int receives;
 
     WaitingReceives(JobRequests.Source source, List<BrokerId> leaders, Watcher watcher) {
@@ -62,7 +66,11 @@ final class WaitingReceives {
         if (!includesWatched) {
             candidates.removeAll(watched);
         }
-        Collections.rotate(candidates, turn++);
+        if (turnEnd.passed()) {
+            turn++;
+            turnEnd = Deadline.in(TURN);
+        }
+        Collections.rotate(candidates, turn);
         return candidates;
     }
 
