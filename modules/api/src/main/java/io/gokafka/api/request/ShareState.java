@@ -64,7 +64,8 @@ public record ShareState(
      * @param lastOffset inclusive
      * @param dueTime when available records may be delivered again, in milliseconds since the epoch; 0 for immediately
      * @param generation the only {@linkplain Job#receipt receipt} that is valid for these records; 0 if they never had one
-     * @param isLocked whether that receipt holds the records until {@code dueTime}
+     * @param lockMillis positive if that receipt holds the records until {@code dueTime}. It is the time that was left when the lock was
+     *     stored, which bounds the lock if a clock jumps
      * @param reason the worker's explanation for dead records; may be empty
      */
     public record Range(
@@ -74,16 +75,21 @@ public record ShareState(
             int deliveryCount,
             long dueTime,
             int generation,
-            boolean isLocked,
+            long lockMillis,
             String reason) {
         /** Records that never had a receipt. */
         public Range(long firstOffset, long lastOffset, Stage stage, int deliveryCount, long dueTime) {
-            this(firstOffset, lastOffset, stage, deliveryCount, dueTime, 0, false, "");
+            this(firstOffset, lastOffset, stage, deliveryCount, dueTime, 0, 0, "");
+        }
+
+        /** Whether a receipt holds the records. */
+        public boolean isLocked() {
+            return lockMillis > 0;
         }
 
         /** The same state for other offsets. */
         public Range between(long first, long last) {
-            return new Range(first, last, stage, deliveryCount, dueTime, generation, isLocked, reason);
+            return new Range(first, last, stage, deliveryCount, dueTime, generation, lockMillis, reason);
         }
     }
 }

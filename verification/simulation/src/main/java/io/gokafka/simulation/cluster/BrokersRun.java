@@ -94,16 +94,10 @@ abstract class BrokersRun implements Runs {
     }
 
     static void await(Obstacle obstacle) throws InterruptedException {
-        await(Duration.ZERO, obstacle);
-    }
-
-    /** Waits so much longer than usual. */
-    static void await(Duration extra, Obstacle obstacle) throws InterruptedException {
-        Duration timeout = TIMEOUT.plus(extra);
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (Optional<String> found = obstacle.find(); found.isPresent(); found = obstacle.find()) {
             if (System.nanoTime() > deadline) {
-                throw new Violation("after " + timeout.toMinutes() + " minutes " + found.get());
+                throw new Violation("after " + TIMEOUT.toMinutes() + " minutes " + found.get());
             }
             Thread.sleep(LOOK);
         }

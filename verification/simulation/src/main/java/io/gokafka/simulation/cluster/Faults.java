@@ -40,7 +40,7 @@ final class Faults {
             new Aim(List.of(ApiKeys.PRODUCE, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.END_TXN), Duration.ofMillis(1_500));
     private static final long MAX_FAULT_MILLIS = 5_000;
     private static final long BUSY_NANOS = 700_000_000;
-    static final long CLOCK_JUMP_MILLIS = 300_000;
+    private static final long CLOCK_JUMP_MILLIS = 300_000;
     /** How often the timers fire during a long outage. */
     private static final int ROUNDS_OF_AN_OUTAGE = 40;
 

@@ -219,10 +219,7 @@ final class QueueWorkload {
         if (!removesJobs()) {
             ExactlyOnce.check(history, logs, Map.of());
         }
-        // A receipt's lock lasts longer by as much as the new leader's clock is behind the old leader's.
-        boolean mayLinger = mix.sessionless > 0 && allowances.contains(Allowance.CLOCK_JUMPS);
-        BrokersRun.await(
-                Duration.ofMillis(mayLinger ? 2 * Faults.CLOCK_JUMP_MILLIS : 0), () -> unfinished(operator, logs));
+        BrokersRun.await(() -> unfinished(operator, logs));
         stop(workers);
         if (removesJobs()) {
             // A job may have expired since the first read, or under a leader that has compacted earlier.

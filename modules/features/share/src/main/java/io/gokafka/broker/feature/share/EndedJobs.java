@@ -25,7 +25,7 @@ final class EndedJobs {
     void note(Range range) {
         if (range.stage() != Stage.AVAILABLE && range.generation() > 1) {
             ranges.add(new Range(
-                    range.firstOffset(), range.lastOffset(), Stage.FINISHED, 0, 0, range.generation(), false, ""));
+                    range.firstOffset(), range.lastOffset(), Stage.FINISHED, 0, 0, range.generation(), 0, ""));
             if (ranges.size() > MAX_RANGES) {
                 ranges.removeFirst();
             }

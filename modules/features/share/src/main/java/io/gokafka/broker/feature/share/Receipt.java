@@ -75,7 +75,6 @@ record Receipt(UUID topicId, int partition, long metadataIndex, long epoch, long
 
     /** The failure for a receipt that no longer holds its job. */
     static Failure stale(String cause) {
-        return Failure.of(
-                ErrorCode.INVALID_RECORD_STATE, "the receipt is no longer valid, so nothing was changed: " + cause);
+        return Failure.of(ErrorCode.INVALID_RECORD_STATE, "the receipt no longer holds its job: " + cause);
     }
 }

@@ -202,7 +202,7 @@ final class ShareCodec {
                     .number(range.deliveryCount())
                     .number(range.dueTime());
             if (withReceipts) {
-                out.number(range.generation()).number(range.isLocked() ? 1 : 0).text(range.reason());
+                out.number(range.generation()).number(range.lockMillis()).text(range.reason());
             }
             previous = range.lastOffset();
         }
@@ -225,7 +225,7 @@ final class ShareCodec {
                     in.integer(),
                     in.number(),
                     withReceipts ? in.integer() : 0,
-                    withReceipts && in.integer() == 1,
+                    withReceipts ? in.number() : 0,
                     withReceipts ? in.text() : ""));
         }
         return ranges;

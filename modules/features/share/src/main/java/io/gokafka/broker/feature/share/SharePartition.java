@@ -4,7 +4,6 @@ import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ReceiveJobs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Settlement;
 import io.gokafka.api.request.ShareFetch.Acquired;
@@ -142,7 +141,7 @@ final class SharePartition {
 
     private void load(Range range, Moment now) {
         // The clock of the leader that stored a due time may have been ahead.
-        Duration longest = range.isLocked() ? ReceiveJobs.MAX_LOCK : now.config.maxRetryBackoff();
+        Duration longest = range.isLocked() ? Duration.ofMillis(range.lockMillis()) : now.config.maxRetryBackoff();
         Duration left = Duration.ofMillis(Math.clamp(range.dueTime() - now.millis, 0, longest.toMillis()));
         long records = range.lastOffset() - range.firstOffset() + 1;
         Transition loaded = new Transition(range, records, now.nanos + left.toNanos());
@@ -231,7 +230,7 @@ final class SharePartition {
     /** Adds a withheld job. */
     void admit(long offset, int deliveries, int generation, long dueNanos, Moment now) {
         paused.add(new Transition(
-                new Range(offset, offset, Stage.AVAILABLE, deliveries, 0, generation, false, ""), 1, dueNanos));
+                new Range(offset, offset, Stage.AVAILABLE, deliveries, 0, generation, 0, ""), 1, dueNanos));
         endPauses(now);
     }
 
@@ -270,7 +269,7 @@ final class SharePartition {
                     hasReceipt ? history.count() : history.count() - 1,
                     now.millis + left.toMillis(),
                     history.generation(),
-                    hasReceipt,
+                    hasReceipt ? Math.max(1, left.toMillis()) : 0,
                     ""));
         }
         return ranges;
@@ -603,15 +602,7 @@ final class SharePartition {
         locks.remove(span.first(), span.last());
         long dueTime = pause.isZero() ? 0 : now.millis + pause.toMillis();
         return new Transition(
-                new Range(
-                        span.first(),
-                        span.last(),
-                        stage,
-                        history.count(),
-                        dueTime,
-                        history.generation(),
-                        false,
-                        reason),
+                new Range(span.first(), span.last(), stage, history.count(), dueTime, history.generation(), 0, reason),
                 history.companions(),
                 now.nanos + pause.toNanos());
     }
@@ -638,8 +629,8 @@ final class SharePartition {
             Span<Death> span = spans.next();
             long size = Math.min(left, span.size());
             Death death = span.value();
-            found.add(new Range(
-                    span.first(), span.first() + size - 1, death.stage, death.count, 0, 0, false, death.reason));
+            found.add(
+                    new Range(span.first(), span.first() + size - 1, death.stage, death.count, 0, 0, 0, death.reason));
             left -= size;
         }
         return found;
@@ -676,7 +667,7 @@ final class SharePartition {
     }
 
     private static Transition finished(Span<?> span, int generation) {
-        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0, generation, false, ""), 0, 0);
+        return new Transition(new Range(span.first(), span.last(), Stage.FINISHED, 0, 0, generation, 0, ""), 0, 0);
     }
 
     /** Applies a change that is durable on a majority. Call at most once per change. */

@@ -67,6 +67,7 @@ final class ShareStateHandlers {
                 && range.deliveryCount() <= Short.MAX_VALUE
                 && range.dueTime() >= 0
                 && range.generation() >= (range.isLocked() || !range.reason().isEmpty() ? 1 : 0)
+                && range.lockMillis() >= 0
                 && range.reason().length() <= Settlement.MAX_REASON;
     }
 

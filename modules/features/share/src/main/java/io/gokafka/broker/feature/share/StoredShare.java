@@ -20,13 +20,22 @@ final class StoredShare {
     /** The heap size of this many characters equals that of a range. */
     private static final int CHARS_PER_WEIGHT = 50;
 
-    private record Value(Stage stage, int generation, boolean isLocked, int count, long dueTime, String reason) {}
+    private record Value(Stage stage, int generation, long lockMillis, int count, long dueTime, String reason) {
+        /** The greater of two values. Two writes of one lock each bound it from below, even if the clock jumped between them. */
+        Value merged(Value other) {
+            Value greater = ORDER.compare(other, this) > 0 ? other : this;
+            return lockMillis > 0 && other.lockMillis > 0 && generation == other.generation
+                    ? new Value(
+                            stage, generation, Math.max(lockMillis, other.lockMillis), count, greater.dueTime, reason)
+                    : greater;
+        }
+    }
 
-    private static final Value NEW = new Value(Stage.AVAILABLE, 0, false, 0, 0, "");
+    private static final Value NEW = new Value(Stage.AVAILABLE, 0, 0, 0, 0, "");
 
     private static final Comparator<Value> ORDER = Comparator.comparing(Value::stage)
             .thenComparingInt(Value::generation)
-            .thenComparing(value -> !value.isLocked)
+            .thenComparing(value -> value.lockMillis == 0)
             .thenComparingInt(Value::count)
             .thenComparingLong(Value::dueTime);
 
@@ -135,9 +144,7 @@ final class StoredShare {
         }
         Value value = valueOf(range);
         for (Span<Value> span : unfinished.within(range.firstOffset(), range.lastOffset())) {
-            if (ORDER.compare(value, span.value()) > 0) {
-                put(span.first(), span.last(), value);
-            }
+            put(span.first(), span.last(), span.value().merged(value));
         }
     }
 
@@ -158,7 +165,7 @@ final class StoredShare {
         return new Value(
                 range.stage(),
                 range.generation(),
-                range.isLocked(),
+                range.lockMillis(),
                 range.deliveryCount(),
                 range.dueTime(),
                 range.reason());
@@ -173,7 +180,7 @@ final class StoredShare {
                 value.count,
                 value.dueTime,
                 value.generation,
-                value.isLocked,
+                value.lockMillis,
                 value.reason);
     }
 

@@ -14,6 +14,7 @@ import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch.Acquired;
+import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
@@ -32,6 +33,17 @@ final class SharePartitionTest {
     private long logEnd = 1000;
     private final StoredShare stored = Moments.emptyState();
     private SharePartition partition = new SharePartition(stored.toState(), List.of(), now());
+
+    @Test
+    void aStoredLockLastsNoLongerThanItsLengthWhateverTheClocksSay() {
+        Range locked = new Range(0, 0, Stage.AVAILABLE, 1, Long.MAX_VALUE / 2, 1, 5_000, "");
+        ShareGroupConfig settings = Moments.config(5, 100, Duration.ZERO, false);
+        SharePartition loaded = new SharePartition(
+                new ShareState(Moments.KEY, 1, 1, 1, List.of(locked), 0, 0), List.of(), Moments.at(0, settings, 100));
+        long end = KeyOrder.CLOCK_MARGIN.toMillis() + 5_000;
+        assertTrue(loaded.expire(Moments.at(end - 1, settings, 100)).isEmpty());
+        assertEquals(1, loaded.expire(Moments.at(end, settings, 100)).ranges().size());
+    }
 
     @Test
     void aBatchIsAcquiredToItsEndUnlessTheLimitIsExact() {

@@ -125,14 +125,14 @@ final class ShareStatesTest {
 
     @Test
     void theWritesOfReceiptsGiveTheSameStateInAnyOrder() {
-        Range rejected = new Range(11, 11, Stage.REJECTED, 1, 0, 1, false, "no such user");
-        Range lockedAgain = new Range(10, 10, Stage.AVAILABLE, 1, 500, 2, true, "");
+        Range rejected = new Range(11, 11, Stage.REJECTED, 1, 0, 1, 0, "no such user");
+        Range lockedAgain = new Range(10, 10, Stage.AVAILABLE, 1, 500, 2, 400, "");
         List<Range> writes = new ArrayList<>(List.of(
-                new Range(10, 12, Stage.AVAILABLE, 1, 900, 1, true, ""),
-                new Range(10, 10, Stage.AVAILABLE, 0, 0, 1, false, ""),
+                new Range(10, 12, Stage.AVAILABLE, 1, 900, 1, 400, ""),
+                new Range(10, 10, Stage.AVAILABLE, 0, 0, 1, 0, ""),
                 lockedAgain,
                 rejected,
-                new Range(12, 12, Stage.FINISHED, 2, 0, 3, false, "")));
+                new Range(12, 12, Stage.FINISHED, 2, 0, 3, 0, "")));
         for (int seed = 0; seed < 20; seed++) {
             Collections.shuffle(writes, new Random(seed));
             replay(new ShareRecord.GroupDeleted(KEY.group(), ShareRecord.GroupDeleted.ANY_VERSION));
@@ -152,7 +152,7 @@ final class ShareStatesTest {
                 FeatureLevel.BASE,
                 ShareCodec.encode(new ShareRecord.Written(write(ACCEPTED))).needs());
         assertEquals(ShareCodec.IMAGE_WITH_LOSSES, new ByteReader(states.image()).integer());
-        Write locked = write(new Range(10, 10, Stage.AVAILABLE, 1, 900, 1, true, ""));
+        Write locked = write(new Range(10, 10, Stage.AVAILABLE, 1, 900, 1, 400, ""));
         assertEquals(
                 FeatureLevel.REMOVALS,
                 ShareCodec.encode(new ShareRecord.Written(locked)).needs());
