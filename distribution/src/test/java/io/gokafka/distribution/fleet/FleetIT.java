@@ -35,7 +35,7 @@ final class FleetIT {
 
     /** The longest job outlasts both its first lock and a handover's wait. */
     @Test
-    @Tag("ci")
+    @Tag("long")
     void aFewWorkersRunEveryJob() throws IOException, InterruptedException {
         run(new FleetSize(24, 3, Duration.ofSeconds(6), Duration.ofSeconds(5), Duration.ofMillis(600)));
     }
