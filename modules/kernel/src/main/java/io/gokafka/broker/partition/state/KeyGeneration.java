@@ -35,8 +35,7 @@ final class KeyGeneration {
         return lowestCount;
     }
 
-    @Nullable
-    Stored find(long id) {
+    @Nullable Stored find(long id) {
         int at = slotOf(id);
         return slots[at] == 0 ? null : new Stored(stampAt(slots, at), slots[at + 1]);
     }

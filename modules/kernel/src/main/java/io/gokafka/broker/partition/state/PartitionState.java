@@ -93,8 +93,7 @@ final class PartitionState {
     }
 
     /** The mirroring state; null if the log was never written as a copy. */
-    @Nullable
-    CopyHistory copy() {
+    @Nullable CopyHistory copy() {
         return copy;
     }
 
