@@ -109,6 +109,16 @@ class QueuesWorkIT {
     }
 
     @Test
+    void aKilledWorkersCommandLeavesNoChildRunning() throws Exception {
+        Process worker =
+                work("--", "sh", "-c", "timeout 600 sh -c 'echo $$ >pid; touch started; exec sleep 600'; echo done");
+        Await.until("the job has started", TestCluster.TIMEOUT, () -> Files.exists(directory.resolve("started")));
+        assertTrue(isCommandRunning());
+        worker.destroyForcibly();
+        Await.until("the command's child is gone", TestCluster.TIMEOUT, () -> !isCommandRunning());
+    }
+
+    @Test
     @Tag("long")
     void aLongJobOutlastsARollingRestart() throws Exception {
         Process worker = startSlowJob("--concurrency", "2", "--lock", "10s");

@@ -41,23 +41,31 @@ final class JobAttempt {
     Settlement run(JobLauncher launcher) throws IOException, InterruptedException {
         try (JobEnvironment environment = new JobEnvironment()) {
             JobProcess process = launcher.start(job, environment);
-            Optional<Deadline> due = timeout.map(Deadline::in);
-            while (!process.awaitExit(CHECK_INTERVAL)) {
-                Optional<String> why = reasonToStop(due);
-                if (why.isPresent()) {
-                    Deadline grace = Deadline.in(GRACE);
-                    process.stop(() -> grace.passed() || lock.end().passed());
-                    // Its exit code means nothing now: a command may handle SIGTERM by exiting with 0.
-                    return failed(Settlement.Outcome.RELEASE, why.get(), process);
-                }
+            try {
+                return await(process, launcher);
+            } finally {
+                launcher.ended(process);
             }
-            launcher.checkStarted(process);
-            return switch (process.exitCode()) {
-                case 0 -> Settlement.of(job, Settlement.Outcome.ACCEPT);
-                case REJECT -> failed(Settlement.Outcome.REJECT, "exit code " + REJECT, process);
-                default -> failed(Settlement.Outcome.RELEASE, "exit code " + process.exitCode(), process);
-            };
         }
+    }
+
+    private Settlement await(JobProcess process, JobLauncher launcher) throws IOException, InterruptedException {
+        Optional<Deadline> due = timeout.map(Deadline::in);
+        while (!process.awaitExit(CHECK_INTERVAL)) {
+            Optional<String> why = reasonToStop(due);
+            if (why.isPresent()) {
+                Deadline grace = Deadline.in(GRACE);
+                process.stop(() -> grace.passed() || lock.end().passed());
+                // Its exit code means nothing now: a command may handle SIGTERM by exiting with 0.
+                return failed(Settlement.Outcome.RELEASE, why.get(), process);
+            }
+        }
+        launcher.checkStarted(process);
+        return switch (process.exitCode()) {
+            case 0 -> Settlement.of(job, Settlement.Outcome.ACCEPT);
+            case REJECT -> failed(Settlement.Outcome.REJECT, "exit code " + REJECT, process);
+            default -> failed(Settlement.Outcome.RELEASE, "exit code " + process.exitCode(), process);
+        };
     }
 
     private Optional<String> reasonToStop(Optional<Deadline> due) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * <p>Java cannot set a child's process attributes, so two util-linux programs do that where they are installed. Each replaces itself with
  * the next, and neither interprets the arguments. {@code setsid} puts the command in a session of its own, which the terminal's Ctrl-C does
  * not reach and which identifies its orphans. {@code setpriv} has the kernel kill it if the worker dies, since its job then goes to another
- * worker.
+ * worker. {@link OrphanGuard} kills the processes that it has started.
  */
 final class JobLauncher {
     private static final List<List<String>> WRAPPERS =
@@ -24,11 +25,17 @@ final class JobLauncher {
     private final WorkPlan plan;
     private final List<String> wrapper;
     private final PrintStream err;
+    private final Optional<OrphanGuard> guard;
 
     private JobLauncher(WorkPlan plan, List<String> wrapper, PrintStream err) {
         this.plan = plan;
         this.wrapper = wrapper;
         this.err = err;
+        try {
+            this.guard = wrapper.isEmpty() ? Optional.empty() : Optional.of(new OrphanGuard());
+        } catch (IOException e) {
+            throw CliException.failed("cannot start a process: " + e.getMessage());
+        }
     }
 
     /** Throws {@link CliException} if the command does not exist, which would otherwise go unnoticed until the first job. */
@@ -87,7 +94,14 @@ final class JobLauncher {
     JobProcess start(Job job, JobEnvironment environment) throws IOException {
         ProcessBuilder builder = builder(wrapper, plan.command()).redirectOutput(ProcessBuilder.Redirect.INHERIT);
         environment.addTo(builder.environment(), plan.queue(), job);
-        return new JobProcess(builder.start(), job.record().value(), err);
+        Process process = builder.start();
+        guard.ifPresent(present -> present.add(process.pid()));
+        return new JobProcess(process, job.record().value(), err);
+    }
+
+    /** Call this once a command has exited or was stopped. */
+    void ended(JobProcess process) {
+        guard.ifPresent(present -> present.remove(process.pid()));
     }
 
     /** Throws if a process has exited because {@code setsid} could not execute the command, as when a script's interpreter is missing. */

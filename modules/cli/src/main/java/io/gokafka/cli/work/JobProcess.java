@@ -70,6 +70,10 @@ final class JobProcess {
         }
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     /** Whether the command exited within this time. */
     boolean awaitExit(Duration time) throws InterruptedException {
         if (!process.waitFor(time)) {
