@@ -62,7 +62,7 @@ final class ProduceAttempts {
      */
     ProduceOutcome write(List<NewRecord> records, long bytes, IdempotencyKey key, OriginalCounts counts)
             throws InterruptedException {
-        ProduceOutcome outcome = ClusterCaller.retry(deadline.remaining(), PAUSE, PASSING, _ -> {
+        ProduceOutcome outcome = retry(PASSING, _ -> {
             int partitions = counts.find(topic(), records, key);
             Layout layout = call.compute(bytes, () -> Layout.of(records, partitions, Optional.of(key)));
             ProduceOutcome begun = new ProduceOutcome(layout, true);
@@ -83,7 +83,7 @@ final class ProduceAttempts {
                 if (outcome.hasFailure() && !deadline.remaining().isPositive()) {
                     throw new RequestException(ErrorCode.TIMEOUT, "the request timed out; try again");
                 }
-                outcome.stored(part, ClusterCaller.retry(deadline.remaining(), PAUSE, retried, _ -> send(part)));
+                outcome.stored(part, retry(retried, _ -> send(part)));
             } catch (RequestException e) {
                 outcome.failed(part, e.failure());
             }
@@ -92,6 +92,22 @@ final class ProduceAttempts {
             write.run(parts.getFirst());
         } else {
             ClusterCaller.forEach(parts, write);
+        }
+    }
+
+    /** A broker that is shutting down gives up at once, so that the client can retry on another one. */
+    private <T> T retry(Set<ErrorCode> after, ClusterCaller.Attempt<T> attempt) throws InterruptedException {
+        while (true) {
+            try {
+                return attempt.run(TIMEOUT.minus(deadline.remaining()));
+            } catch (RequestException e) {
+                if (!after.contains(e.code())
+                        || deadline.passed()
+                        || !kernel.router().isOpen()) {
+                    throw e;
+                }
+            }
+            Thread.sleep(PAUSE);
         }
     }
 
