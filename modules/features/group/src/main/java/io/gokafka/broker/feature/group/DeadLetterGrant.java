@@ -11,16 +11,17 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Prevents a user from gaining access through a group's dead letters that the ACLs do not grant. Runs on the broker that received the
+ * Prevents a user from gaining access through a group's dead letters or topic list that the ACLs do not grant. Runs on the broker that received the
  * request.
  */
-record DeadLetterGrant(Authorizer authorizer) {
+record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
     private static final String REQUEST = "AlterGroupConfig";
     private static final String WORK = "dead letters";
 
@@ -68,6 +69,18 @@ record DeadLetterGrant(Authorizer authorizer) {
             requireSameWithoutGroups(client, Operation.READ, listed);
             owned = plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_COPY, client));
         }
+        // The previous release rejects this owner's key.
+        if (changes(ShareGroupSetting.QUEUE_TOPICS, request) && level.includes(FeatureLevel.REMOVALS)) {
+            boolean mayHoldAll =
+                    listed.stream().allMatch(name -> DeadLetterOwner.mayHoldRetention(authorizer, client, name));
+            if (!mayHoldAll) {
+                owned = plus(owned, ownerOf(ShareGroupSetting.QUEUE_TOPICS, client));
+            } else if (!request.replace()
+                    && DeadLetterOwner.of(ShareGroupSetting.QUEUE_TOPICS, stored)
+                            .isPresent()) {
+                owned = plus(owned, noOwner(ShareGroupSetting.QUEUE_TOPICS));
+            }
+        }
         return owned;
     }
 
@@ -95,11 +108,15 @@ record DeadLetterGrant(Authorizer authorizer) {
 
     private Change ownerOf(ShareGroupSetting setting, RequestContext client) {
         if (authorizer.hasAll(client)) {
-            return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.DELETE, Optional.empty());
+            return noOwner(setting);
         }
         DeadLetterOwner owner = new DeadLetterOwner(
                 client.session().user(), client.remote(), client.session().isByCertificate());
         return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.SET, Optional.of(owner.text()));
+    }
+
+    private static Change noOwner(ShareGroupSetting setting) {
+        return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.DELETE, Optional.empty());
     }
 
     private static boolean changes(ShareGroupSetting setting, AlterGroupConfig request) {

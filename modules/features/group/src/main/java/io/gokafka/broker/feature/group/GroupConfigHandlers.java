@@ -104,7 +104,8 @@ final class GroupConfigHandlers {
             }
             return ordering.runStep(request, context);
         }
-        AlterGroupConfig owned = new DeadLetterGrant(authorizer)
+        AlterGroupConfig owned = new DeadLetterGrant(
+                        authorizer, metadata.image().level())
                 .withOwner(
                         inMillis(request),
                         metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()),

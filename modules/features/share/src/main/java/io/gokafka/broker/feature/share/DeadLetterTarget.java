@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where a queue's dead letters go, and in what form, according to a single metadata image.
@@ -43,7 +44,7 @@ record DeadLetterTarget(ClusterImage.Topic topic, TopicConfig config, boolean wa
         ShareGroupConfig settings = services.settings().configOf(image, group);
         Map<String, String> stored = image.groupConfigs().getOrDefault(group, Map.of());
         Optional<DeadLetterOwner> owner = DeadLetterOwner.of(ShareGroupSetting.DEAD_LETTER_TOPIC, stored);
-        boolean mayCopy = DeadLetterOwner.OWNED.stream()
+        boolean mayCopy = Stream.of(ShareGroupSetting.DEAD_LETTER_TOPIC, ShareGroupSetting.DEAD_LETTER_COPY)
                 .allMatch(setting ->
                         has(services, DeadLetterOwner.of(setting, stored), Right.topic(Operation.READ, source)));
         return settings.deadLetterTopic().map(name -> {

@@ -1,10 +1,13 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.write.RetentionHolds;
+import io.gokafka.broker.security.access.Authorizer;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,17 +15,20 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The topics that groups list in {@code share.queue.topics}. Their time retention is left to {@link QueueRetention}.
+ * The topics that groups list in {@code share.queue.topics}. Their time retention is left to {@link QueueRetention}, unless the
+ * user who listed a topic has no say in its retention.
  *
  * <p>Threading: thread-safe; does not block.
  */
 final class ListedTopics implements RetentionHolds {
-    private record Index(Map<String, Map<String, String>> settings, Map<String, Set<String>> groupsByTopic) {}
+    private record Index(ClusterImage image, Map<String, Set<String>> groupsByTopic) {}
 
     private final Supplier<ClusterImage> image;
-    private volatile Index index = new Index(Map.of(), Map.of());
+    private final Authorizer authorizer;
+    private volatile Index index = new Index(ClusterImage.EMPTY, Map.of());
 
-    ListedTopics(Supplier<ClusterImage> image) {
+    ListedTopics(Supplier<ClusterImage> image, Authorizer authorizer) {
+        this.authorizer = authorizer;
         this.image = image;
     }
 
@@ -36,20 +42,24 @@ final class ListedTopics implements RetentionHolds {
     /** The groups that list each topic. Neither has to exist, because settings outlive both. */
     @SuppressWarnings("ReferenceEquality") // images are immutable, so a change creates a new object
     Map<String, Set<String>> groupsByTopic() {
-        Map<String, Map<String, String>> settings = image.get().groupConfigs();
+        ClusterImage present = image.get();
         Index known = index;
-        if (known.settings() != settings) {
-            known = new Index(settings, invert(settings));
+        if (known.image() != present) {
+            known = new Index(present, invert(present.groupConfigs()));
             index = known;
         }
         return known.groupsByTopic();
     }
 
-    private static Map<String, Set<String>> invert(Map<String, Map<String, String>> settings) {
+    private Map<String, Set<String>> invert(Map<String, Map<String, String>> settings) {
         Map<String, Set<String>> groups = new TreeMap<>();
         settings.forEach((group, own) -> {
+            Optional<DeadLetterOwner> owner = DeadLetterOwner.of(ShareGroupSetting.QUEUE_TOPICS, own);
             for (String topic : ShareGroupSetting.topics(own.getOrDefault(ShareGroupSetting.QUEUE_TOPICS.key(), ""))) {
-                groups.computeIfAbsent(topic, _ -> new TreeSet<>()).add(group);
+                if (owner.stream()
+                        .allMatch(user -> DeadLetterOwner.mayHoldRetention(authorizer, user.context(), topic))) {
+                    groups.computeIfAbsent(topic, _ -> new TreeSet<>()).add(group);
+                }
             }
         });
         return Collections.unmodifiableMap(groups);

@@ -62,7 +62,8 @@ final class QueueRetention {
     private QueueRetention(ShareServices services, QueueMeter meter) {
         this.services = services;
         this.meter = meter;
-        this.listed = new ListedTopics(services::image);
+        this.listed =
+                new ListedTopics(services::image, services.kernel().security().authorizer());
     }
 
     /** How often to check, given a broker's settings. */
