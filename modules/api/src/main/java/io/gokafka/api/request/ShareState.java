@@ -14,8 +14,8 @@ import java.util.UUID;
  * @param dead see {@link QueueFigures#dead}
  * @param dropped see {@link QueueFigures#dropped}
  * @param expired see {@link QueueFigures#expired}
- * @param ended the last few finished ranges with a {@linkplain Range#generation generation} above 1, in ascending order. They tell a
- *     receipt that finished its job from an earlier one
+ * @param ended the last few finished ranges with a {@linkplain Range#generation generation} above 1, oldest first. They tell a
+ *     receipt that finished its job from an earlier one. A first range of generation 0 covers the offsets that may have been forgotten
  */
 public record ShareState(
         Key key,

@@ -24,6 +24,8 @@ import java.util.Set;
 final class ReceiptDecision {
     private static final Failure EXPIRED = Receipt.stale("the job's lock expired, or the job was redelivered");
     private static final Failure SETTLED = Receipt.stale("the job was already settled");
+    private static final Failure FORGOTTEN =
+            Receipt.stale("the job ended too long ago to tell whether this receipt settled it");
     private static final Failure RESET = Receipt.stale("the queue was reset since the job was received");
     private static final Failure BEING_STORED =
             Failure.of(ErrorCode.INDETERMINATE, "the job's settlement is not confirmed yet; try again");
@@ -81,8 +83,12 @@ final class ReceiptDecision {
             return Optional.of(BEING_STORED);
         }
         OptionalInt waiting = dispatcher.waitingGeneration(offset);
-        int generation = command.receipt().generation();
-        if (waiting.orElseGet(() -> partition.ended().generationAt(offset).orElse(generation)) != generation) {
+        OptionalInt generation =
+                waiting.isPresent() ? waiting : partition.ended().generationAt(offset);
+        if (generation.isEmpty()) {
+            return Optional.of(FORGOTTEN);
+        }
+        if (generation.getAsInt() != command.receipt().generation()) {
             return Optional.of(EXPIRED);
         }
         boolean isRepeat = command instanceof ReceiptCommand.Settle settle

@@ -63,6 +63,10 @@ final class ShareQueue {
     private final Runnable wakeFirst = this::wakeFirst;
     private final BooleanSupplier isBusy = this::needsThisLeader;
     private final AtomicInteger deliveries = new AtomicInteger();
+
+    /** The receipts' commands that are being stored. A queue that is reloaded in the same term does not fence them. */
+    private final AtomicInteger unconfirmed = new AtomicInteger();
+
     private volatile long lastTurn;
     private volatile boolean closed;
     private volatile long lastUsed;
@@ -121,7 +125,7 @@ final class ShareQueue {
         return configAtLoad.isOrderedByKey();
     }
 
-    /** Whether the dispatcher no longer matches the settings. Such a queue delivers nothing, and is reloaded once no record is in use. */
+    /** Whether the dispatcher no longer matches the settings. Such a queue delivers nothing, and is reloaded once all its locks are stored ones. */
     private boolean isOutdated(ShareGroupConfig present) {
         return present.isOrderedByKey() != isOrdered()
                 || (isOrdered() && present.isolation() != configAtLoad.isolation());
@@ -343,11 +347,17 @@ final class ShareQueue {
      */
     CompletableFuture<List<Optional<Failure>>> apply(List<ReceiptCommand> commands) {
         List<Optional<Failure>> outcomes = new ArrayList<>();
-        CompletableFuture<Boolean> stored = send(inspect(partition -> {
+        CompletableFuture<Boolean> stored = inspect(partition -> {
+            if (closed) {
+                return CompletableFuture.failedFuture(
+                        new RequestException(ErrorCode.UNAVAILABLE, "the queue is being reloaded; try again"));
+            }
+            unconfirmed.incrementAndGet();
             ReceiptDecision decision = new ReceiptDecision(partition, dispatcher, epoch, now());
             commands.forEach(command -> outcomes.add(decision.apply(command)));
-            return new PendingWrite(decision.change(), dispatcher.toStore(decision::extended), partition);
-        }));
+            return send(new PendingWrite(decision.change(), dispatcher.toStore(decision::extended), partition))
+                    .whenComplete((_, _) -> unconfirmed.decrementAndGet());
+        });
         return stored.thenApply(_ -> outcomes);
     }
 
@@ -421,7 +431,7 @@ final class ShareQueue {
         long nanos = services.nanos();
         update(partition -> {
             if (!isOpen()
-                    || (isOutdated(config()) && !partition.isInUse())
+                    || (isOutdated(config()) && !needsThisLeader() && unconfirmed.get() == 0)
                     || (partition.isSettled() && nanos - lastUsed > IDLE.toNanos())) {
                 close();
             }

@@ -259,6 +259,33 @@ final class ReceiptsTest extends QueueFixture {
     }
 
     @Test
+    void aStaleReceiptIsNeverConfirmedHoweverManyJobsHaveEndedSince() {
+        int count = EndedJobs.MAX_RANGES + 10;
+        produce(IntStream.range(0, count).mapToObj(Integer::toString).toArray(String[]::new));
+        Job stale = receive(count, LONG).getFirst();
+        world.passForGroups(LOCK);
+        List<Job> again = receive(count, LONG);
+        assertEquals(count, again.size());
+        // Settlements of adjacent jobs would share a range.
+        IntStream.concat(
+                        IntStream.range(0, count).filter(i -> i % 2 == 0),
+                        IntStream.range(0, count).filter(i -> i % 2 == 1))
+                .forEach(i -> assertEquals(List.of(), settle(again.get(i), REJECT)));
+        changeLeader();
+        assertStale("too long ago", settle(stale, ACCEPT));
+        assertEquals(List.of(), settle(again.getLast(), REJECT));
+    }
+
+    @Test
+    void aHeldReceiptDoesNotDelayAChangeOfTheOrderingMode() {
+        world.produce(TOPIC, 0, TestBatches.keyed(TestBatches.TIME, "a=a1", "b=b1"));
+        Job held = next();
+        configure("share.ordering.mode", ordering.equals("key") ? "none" : "key");
+        assertEquals(List.of("b1#1"), values(receive(9, LONG)));
+        assertEquals(List.of(), settle(held, ACCEPT));
+    }
+
+    @Test
     void aHandoverDoesNotWaitForReceipts() {
         produce("a");
         var _ = next();
