@@ -4,7 +4,7 @@
 
   <groupId>io.gokafka</groupId>
   <artifactId>gokafka</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.9.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>gokafka</name>
   <description>A replicated log broker: a partition is one Raft group, and its Raft log is its commit log.</description>
@@ -625,6 +625,36 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <!-- After a version change, scripts that put a directory's jars on the class path would otherwise run the old code. -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>gokafka-*.jar</include>
+                    <include>gokafka-*.tar.gz</include>
+                    <include>lib/gokafka-*.jar</include>
+                    <include>plugin/*/gokafka-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}*</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${enforcer-plugin.version}</version>

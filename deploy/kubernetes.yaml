@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
 spec:
   podSelector:
     matchLabels:
@@ -39,7 +39,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
 spec:
   # Any two brokers may form the majority for a three-replica partition.
   maxUnavailable: 1
@@ -55,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/component: broker
 spec:
   publishNotReadyAddresses: true
@@ -73,7 +73,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/component: broker
 spec:
   publishNotReadyAddresses: true
@@ -91,7 +91,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/component: broker
 spec:
   publishNotReadyAddresses: true
@@ -109,7 +109,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     app.kubernetes.io/component: brokers
 spec:
   clusterIP: None
@@ -132,7 +132,7 @@ metadata:
   labels:
     app.kubernetes.io/name: gokafka
     app.kubernetes.io/instance: "gokafka"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.9.0-SNAPSHOT"
 spec:
   serviceName: gokafka
   replicas: 3
@@ -153,7 +153,7 @@ spec:
         gokafka/template: "0f0095c5"
         app.kubernetes.io/name: gokafka
         app.kubernetes.io/instance: "gokafka"
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.9.0-SNAPSHOT"
     spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -168,7 +168,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: gokafka
-          image: "gokafka:0.1.0-SNAPSHOT"
+          image: "gokafka:0.9.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           command:
             - sh

@@ -12,7 +12,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <gokafka.version>0.1.0-SNAPSHOT</gokafka.version>
+    <gokafka.version>0.9.0-SNAPSHOT</gokafka.version>
     <!-- The unpacked archive. In a copy of this project, write its absolute path here. -->
     <gokafka.home>${project.basedir}/../..</gokafka.home>
     <!-- "package" makes the plugin's folder: a broker gets plugin-dirs=.../target/plugins, or the folder in its own plugins/. -->

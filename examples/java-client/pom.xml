@@ -17,12 +17,12 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-client</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.9.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-transport-grpc</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.9.0-SNAPSHOT</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

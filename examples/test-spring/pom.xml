@@ -24,7 +24,7 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-test</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.9.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

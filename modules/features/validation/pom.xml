@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.gokafka</groupId>
     <artifactId>gokafka-features</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>gokafka-feature-validation</artifactId>
