@@ -2,13 +2,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # .ci/run and this file share their variables
 
 long_parts=(
-  long-units long-brokers long-clients test-broker hostile-load upgrades planned-work kafka kafka-tests safety search simulation
-  attacks tls-attacks ordered-queues builtin builtin-simulation builtin-attacks downtime power-cuts year
+  long-units long-brokers long-clients test-broker upgrades kafka kafka-tests builtin search simulation builtin-simulation
+  hostile-load planned-work safety attacks tls-attacks ordered-queues builtin-attacks downtime power-cuts year
   examples containers kubernetes macos windows arm release
 )
 
-# These need only a JDK, and installing the other parts' programs takes minutes.
-parts_without_tools=(search simulation builtin-simulation)
+# These have no deadlines and need only a JDK, so "--long" runs them beside the parts before them. Those after them need a quiet machine.
+background_parts=(search simulation builtin-simulation)
 
 # The long tests that need another program than gokafka have parts of their own.
 with_kafka=KafkaAsSourceIT,StreamsBackupIT,FailoverGuideIT,MoveFromKafkaIT,ShareGroupsAsInKafkaIT,SecuredSourceIT,SilentBrokerIT,ConnectGuideIT
@@ -45,7 +45,7 @@ part_hostile-load() {
 }
 
 part_upgrades() {
-  $tests/released.sh # the latest release is rolled
+  $tests/released.sh # the previous release is rolled
   $tests/released.sh d6be0141 e7fc85e5 cba1223b # these must be refused
   long_image_tests distribution '**/distribution/upgrades/*IT,!PlannedWorkIT'
 }

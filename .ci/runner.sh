@@ -129,6 +129,7 @@ print_report() {
 interrupt() {
   trap '' HUP INT TERM
   end_processes
+  end_background
   add_row interrupted $((SECONDS - began))
   [ ! -s "$logs/$part.failures" ] || failed_parts+=("$part")
   print_report
@@ -141,7 +142,14 @@ run_parts() { # PART...
   began=$SECONDS part=$1
   trap interrupt HUP INT TERM
   for part in "$@"; do
-    if $resumes && has_passed "$part"; then add_row "passed earlier"; else run_part; fi
+    ! $resumes || [ "$part" != "${long_parts[0]}" ] || start_background
+    if is_in_background "$part"; then
+      collect_part
+    elif $resumes && has_passed "$part"; then
+      add_row "passed earlier"
+    else
+      run_part
+    fi
   done
   print_report
   [ ${#failed_parts[@]} = 0 ]
