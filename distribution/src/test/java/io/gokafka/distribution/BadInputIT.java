@@ -103,7 +103,7 @@ class BadInputIT {
             refused("already exists", "topics", "create", "t", "--bootstrap-server", at);
             refused("partition 7 does not exist", "produce", at, "t", "7", "hi");
             refused("out of range", "consume", at, "t", "0", "--from", "99");
-            Path big = Files.write(directory.resolve("big"), new byte[2_000_000]);
+            Path big = Files.writeString(directory.resolve("big"), "x".repeat(2_000_000));
             refused(
                     "(max-record-bytes, or the topic's max.message.bytes)",
                     "produce",

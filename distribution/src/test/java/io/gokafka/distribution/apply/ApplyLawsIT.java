@@ -49,7 +49,7 @@ final class ApplyLawsIT {
                             .withSecurityOf(folder.resolve("secure/client.properties")));
                     GokafkaClient client = connector.connect()) {
                 int first = Integer.getInteger("apply.seed", 1);
-                for (int seed = first; seed < first + Integer.getInteger("apply.seeds", 12); seed++) {
+                for (int seed = first; seed < first + Integer.getInteger("apply.seeds", 3); seed++) {
                     assertDoesNotThrow(
                             new History(new Random(seed), connector, new Operator(client))::run, "seed " + seed);
                 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs workers of every kind on three brokers. A rolling restart must lose no job and run none twice. Then a worker and a broker are
  * killed, which may repeat jobs, but must lose none. Order by key must hold throughout.
  *
- * <p>The long test has 500 workers and jobs of up to five minutes, which {@code -Dfleet.workers=N} and {@code -Dfleet.longest=SECONDS}
+ * <p>The long test has 500 workers and jobs that outlast two locks, which {@code -Dfleet.workers=N} and {@code -Dfleet.longest=SECONDS}
  * change. {@code -Dfleet.seed=N} chooses the jobs' durations, but not the timing. A failed run keeps the brokers' logs and data.
  */
 final class FleetIT {
@@ -46,7 +46,7 @@ final class FleetIT {
         run(new FleetSize(
                 Integer.getInteger("fleet.workers", 500),
                 6,
-                Duration.ofSeconds(Long.getLong("fleet.longest", 300)),
+                Duration.ofSeconds(Long.getLong("fleet.longest", 70)),
                 Duration.ofSeconds(30),
                 Duration.ofMillis(150)));
     }
