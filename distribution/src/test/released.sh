@@ -1,14 +1,17 @@
 #!/bin/sh
 # Builds the images of released versions from the history, for the tests of upgrades: released.sh [all | COMMIT...]
-# Without an argument it builds the latest release.
+# Without an argument it builds the previous release, which a rolling upgrade starts from. "--previous" only prints that release's commit.
 # Each image goes to distribution/target/released/COMMIT. An image that is there is not built again.
 # The images get no AOT caches: recording takes longer than the tests' few starts would gain.
 set -eu
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
-releases=$(sed -n 's/^ *FORMAT_[0-9]*("\([0-9a-f]*\)".*/\1/p' "$root/distribution/src/test/java/io/gokafka/distribution/upgrades/Release.java")
+list=$root/distribution/src/test/java/io/gokafka/distribution/upgrades/Release.java
+commits() { sed -n "s/^ *$1(\"\([0-9a-f]*\)\".*/\1/p" "$list"; }
+previous=$(commits "$(sed -n 's/.* PREVIOUS = \(.*\);/\1/p' "$list")")
 case ${1-} in
-  "") set -- "$(echo "$releases" | tail -n 1)" ;;
-  all) set -- $releases ;;
+  --previous) echo "$previous" && exit ;;
+  "") set -- "$previous" ;;
+  all) set -- $(commits 'FORMAT_[0-9]*') ;;
 esac
 for commit in "$@"; do
   image=$root/distribution/target/released/$commit

@@ -20,8 +20,7 @@ from pods import DOMAIN, NAMESPACE
 
 CHART = PROJECT / "deploy/helm/gokafka"
 KCAT = ["kcat", "-b", f"{DOMAIN}:9092", "-t", "orders", "-m", "30"]
-RELEASES = PROJECT / "distribution/src/test/java/io/gokafka/distribution/upgrades/Release.java"
-RELEASED = re.findall(r'FORMAT_\d+\("(\w+)"', RELEASES.read_text())[-1]
+RELEASED = subprocess.check_output([PROJECT / "distribution/src/test/released.sh", "--previous"], text=True).strip()
 TIMEOUT_SECONDS = 400
 
 

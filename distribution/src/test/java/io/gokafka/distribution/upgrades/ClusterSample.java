@@ -16,7 +16,8 @@ enum ClusterSample {
     FORMAT_5(Release.FORMAT_5, 11_600, "jgroups", "rocksdb rocksdb rocksdb"),
     FORMAT_6(Release.FORMAT_6, 11_620, "jgroups", "rocksdb rocksdb rocksdb"),
     FORMAT_6_RAFT(Release.FORMAT_6, 11_640, "jgroups-raft", "rocksdb rocksdb file"),
-    FORMAT_7(Release.FORMAT_7, 11_660, "jgroups-raft", "rocksdb rocksdb rocksdb");
+    FORMAT_7(Release.FORMAT_7, 11_660, "jgroups-raft", "rocksdb rocksdb rocksdb"),
+    FORMAT_8(Release.FORMAT_8, 11_680, "jgroups-raft", "rocksdb rocksdb file");
 
     final Release release;
 

@@ -31,7 +31,7 @@ class LegacyLayoutIT {
     /** The previous release still writes the legacy layout in directories that have it. */
     @Test
     void damagedBrokersAreRepairedDuringARollingUpgradeThatIsRolledBack() throws Exception {
-        Image previous = Release.LATEST.image();
+        Image previous = Release.PREVIOUS.image();
         Path secure = previous.secureInit(Files.createDirectory(folder.resolve("keys")));
         try (StoredCluster stored = StoredCluster.unpack(ClusterSample.FORMAT_3_RAFT, folder, secure)) {
             TestCluster cluster = stored.cluster();
@@ -40,7 +40,7 @@ class LegacyLayoutIT {
                 node.start(stored.releasedFlags());
             }
             cluster.nodes().forEach(cluster::awaitReady);
-            Release.awaitLevel(cluster, Release.LATEST.level);
+            Release.awaitLevel(cluster, Release.PREVIOUS.level);
             cluster.nodes().forEach(cluster::awaitInSync);
 
             cluster.node(0).stop();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links between this version and the latest release. */
+/** Links between this version and the previous release. */
 @Tag("long")
 final class LinkUpgradeIT {
     @TempDir
@@ -24,7 +24,7 @@ final class LinkUpgradeIT {
 
     @Test
     void aReleasedLinkSurvivesAnUpgradeAndARollback() throws Exception {
-        Image released = Release.LATEST.image();
+        Image released = Release.PREVIOUS.image();
         try (TestCluster primary = cluster("primary", Image.built());
                 TestCluster standby = cluster("standby", released)) {
             LinkCommands links = new LinkCommands(standby);
@@ -59,7 +59,7 @@ final class LinkUpgradeIT {
 
     @Test
     void aReleasedPrimaryGivesItsQueuesAndSchemas() throws Exception {
-        try (TestCluster primary = cluster("primary", Release.LATEST.image());
+        try (TestCluster primary = cluster("primary", Release.PREVIOUS.image());
                 TestCluster standby = cluster("standby", Image.built())) {
             LinkCommands links = new LinkCommands(standby);
             fill(primary);

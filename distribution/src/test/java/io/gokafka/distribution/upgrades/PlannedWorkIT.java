@@ -47,7 +47,7 @@ class PlannedWorkIT {
         try (TestCluster cluster = new TestCluster(folder, "consensus=" + consensus, store, "balance-delay=2s");
                 SendLedger sends = new SendLedger()) {
             for (int i = 0; i < 3; i++) {
-                cluster.add().use(Release.LATEST.image());
+                cluster.add().use(Release.PREVIOUS.image());
             }
             cluster.startAll();
             Kafka kafka = Kafka.of(cluster);

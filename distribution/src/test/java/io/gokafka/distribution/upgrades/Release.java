@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** The released versions, one for each data format. {@code released.sh} and the chart's tests read their commits from this file. */
+/** The released versions, one for each data format. {@code released.sh} reads their commits from this file. */
 enum Release {
     FORMAT_1("d6be0141", 0),
     FORMAT_2("183149f9", 6),
@@ -18,9 +18,11 @@ enum Release {
     FORMAT_4("980629bd", 15),
     FORMAT_5("dc457a60", 17),
     FORMAT_6("cba1223b", 18),
-    FORMAT_7("2cb38e29", 19);
+    FORMAT_7("2cb38e29", 19),
+    FORMAT_8("16deb953", 20);
 
-    static final Release LATEST = FORMAT_7;
+    /** The release that this version upgrades from, and rolls back to, without a stop. */
+    static final Release PREVIOUS = FORMAT_7;
 
     private final String commit;
 

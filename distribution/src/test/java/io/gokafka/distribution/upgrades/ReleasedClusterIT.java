@@ -70,7 +70,7 @@ class ReleasedClusterIT {
         }
     }
 
-    /** Removing a broker does not depend on the data's format, so one sample of each consensus plugin and the latest release suffice. */
+    /** Removing a broker does not depend on the data's format, so one sample of each consensus plugin and the previous release suffice. */
     @ParameterizedTest
     @EnumSource(names = {"FORMAT_1", "FORMAT_3_RAFT", "FORMAT_7"})
     void opensWithoutTheThirdBrokerOnceItIsRemoved(ClusterSample sample) throws Exception {
@@ -92,7 +92,7 @@ class ReleasedClusterIT {
                 }
             }
             // Two of three brokers must not raise the level, because the third may return with its old version.
-            if (sample.release != Release.LATEST) {
+            if (sample.release.level < Release.PREVIOUS.level) {
                 awaitGate(cluster, "node3 is not responding");
                 String status = cluster.attempt("status", "--timeout", "15s").err();
                 assertTrue(status.contains("node3 is not responding"), status);

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>Format 5, feature level 17: also the identity of the object store, a schedule topic, and a protected topic.
  *   <li>Format 6, feature level 18: also a prefix with limits, a group's ACL, an ordered queue, and a link on JGroups-raft.
  *   <li>Format 7, feature level 19: also a restored offset.
+ *   <li>Format 8, feature level 20: also a deleted topic's offsets, a deleted user, idempotency keys, and a job's receipt.
  * </ul>
  */
 @Tag("ci")
@@ -57,9 +58,9 @@ class ReleasedDataIT {
         Image.built().secureInit(keys);
     }
 
-    /** The latest format with each plugin. */
+    /** The two newest formats, which between them have each plugin. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_7, rocksdb, jgroups-raft", "FORMAT_7, file, jgroups"})
+    @CsvSource({"FORMAT_7, rocksdb, jgroups-raft", "FORMAT_8, file, builtin"})
     void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
     }
@@ -82,7 +83,9 @@ class ReleasedDataIT {
         "FORMAT_5, file, jgroups-raft",
         "FORMAT_6, file, jgroups",
         "FORMAT_6, rocksdb, jgroups",
-        "FORMAT_6, file, jgroups-raft"
+        "FORMAT_6, file, jgroups-raft",
+        "FORMAT_7, file, jgroups",
+        "FORMAT_8, rocksdb, jgroups-raft"
     })
     void theSameWithTheOtherDirectories(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
@@ -124,7 +127,7 @@ class ReleasedDataIT {
 
     private static BrokerNode start(TestCluster cluster, String storage, String... flags) throws Exception {
         BrokerNode node = cluster.add(
-                Stream.concat(Stream.of("storage=" + storage), Stream.of(SampleFolder.noExpiry(Release.LATEST)))
+                Stream.concat(Stream.of("storage=" + storage), Stream.of(SampleFolder.noExpiry(Release.PREVIOUS)))
                         .toArray(String[]::new));
         cluster.allowLogins(keys.resolve("secure"));
         node.start(flags);
@@ -144,12 +147,12 @@ class ReleasedDataIT {
                     () -> node.logText().contains("is set on node1. Run 'gokafka brokers raise-level'"));
             assertFalse(node.isReady());
 
-            cluster.run("brokers", "raise-level", "" + Release.LATEST.level);
+            cluster.run("brokers", "raise-level", "" + Release.PREVIOUS.level);
             cluster.awaitReady(node);
             brokers.data("stopped").check();
 
             node.stop();
-            node.use(Release.LATEST.image());
+            node.use(Release.PREVIOUS.image());
             cluster.startAll();
             brokers.data("killed").check();
         }
@@ -158,11 +161,11 @@ class ReleasedDataIT {
     @Test
     @Tag("long")
     void aHeldLevelRisesOnlyByACommand() throws Exception {
-        try (SampleFolder brokers = new SampleFolder(folder, Release.LATEST, "file", "jgroups")) {
+        try (SampleFolder brokers = new SampleFolder(folder, Release.PREVIOUS, "file", "jgroups")) {
             TestCluster cluster = brokers.cluster;
-            brokers.unpack(Release.LATEST.archive("file", "jgroups"));
+            brokers.unpack(Release.PREVIOUS.archive("file", "jgroups"));
             cluster.awaitReady(start(cluster, "file", "--set", "hold-feature-level=true"));
-            int held = Release.LATEST.level;
+            int held = Release.PREVIOUS.level;
             int newest = FeatureLevel.NEWEST.number();
             Await.until(
                     "the hold is logged",

@@ -3,11 +3,13 @@ package io.gokafka.distribution.upgrades;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.distribution.fixture.KafkaCluster;
-import io.gokafka.distribution.fixture.RegistryCluster;
 import io.gokafka.distribution.fixture.Web;
 import io.gokafka.distribution.released.ReleasedList;
+import io.gokafka.kit.process.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -53,21 +55,32 @@ class ReleasedRoutesIT {
 
     /** On a broker of its own, because some routes change the whole registry. */
     @Test
-    void routesOfTheRegistryStay(@TempDir Path folder) throws Exception {
-        List<String> neverServed = List.of("GET /nothing", "PUT /subjects");
+    void routesOfTheRegistryAndTheRestApiStay(@TempDir Path folder) throws Exception {
+        String registry = Ports.nextAddress();
+        String rest = Ports.nextAddress();
+        try (TestCluster cluster = new TestCluster(folder, Timing.RELAXED)) {
+            cluster.add("registry-addr=" + registry, "rest-addr=" + rest);
+            cluster.startAll();
+            assertServed("registry-routes.txt", registry, "PUT /subjects", "unknown schema registry endpoint");
+            assertServed("rest-routes.txt", rest, "PUT /v1/openapi.json", "UNKNOWN_ROUTE");
+        }
+    }
+
+    private static void assertServed(String list, String address, String wrongMethod, String unknownRoute)
+            throws Exception {
+        List<String> neverServed = List.of("GET /nothing", wrongMethod);
         List<String> routes = new ArrayList<>(neverServed);
-        routes.addAll(ReleasedList.read("registry-routes.txt"));
+        routes.addAll(ReleasedList.read(list));
         List<String> unknown = new ArrayList<>();
-        try (RegistryCluster registry = RegistryCluster.start(folder, 1);
-                HttpClient client = HttpClient.newHttpClient()) {
+        try (HttpClient client = HttpClient.newHttpClient()) {
             for (String route : routes) {
                 String[] words = route.replace("*", "1").split(" ");
                 HttpResponse<String> answer = client.send(
-                        HttpRequest.newBuilder(URI.create(registry.urls() + words[1]))
+                        HttpRequest.newBuilder(URI.create("http://" + address + words[1]))
                                 .method(words[0], HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
-                if (answer.statusCode() == 405 || answer.body().contains("unknown schema registry endpoint")) {
+                if (answer.statusCode() == 405 || answer.body().contains(unknownRoute)) {
                     unknown.add(route);
                 }
             }

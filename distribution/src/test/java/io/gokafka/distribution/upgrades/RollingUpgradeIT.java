@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster of the latest release is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by
+ * A cluster of the previous release is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by
  * broker while a producer writes. The cluster has both storage engines, so the rollback fails if any plugin has written something that the
  * release cannot read.
  */
@@ -40,7 +40,7 @@ class RollingUpgradeIT {
     @Test
     @Tag("long")
     void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
-        upgradeAndRollBack(Release.LATEST.defaultConsensus());
+        upgradeAndRollBack(Release.PREVIOUS.defaultConsensus());
     }
 
     @Test
@@ -56,14 +56,14 @@ class RollingUpgradeIT {
     void foundersOfDifferentVersionsFormOneCluster(int releasedNode) throws Exception {
         try (TestCluster cluster = new TestCluster(folder)) {
             List<BrokerNode> founders = List.of(cluster.add(), cluster.add(), cluster.add());
-            founders.get(releasedNode).use(Release.LATEST.image());
+            founders.get(releasedNode).use(Release.PREVIOUS.image());
             String all = founders.stream().map(BrokerNode::grpc).collect(Collectors.joining(","));
             for (BrokerNode founder : founders) {
                 founder.start("--join-addr", all);
             }
             founders.forEach(cluster::awaitReady);
 
-            assertAllRun(Release.LATEST.defaultConsensus(), cluster);
+            assertAllRun(Release.PREVIOUS.defaultConsensus(), cluster);
         }
     }
 
@@ -81,7 +81,7 @@ class RollingUpgradeIT {
     }
 
     private void upgradeAndRollBack(String consensus) throws Exception {
-        Release release = Release.LATEST;
+        Release release = Release.PREVIOUS;
         Image released = release.image();
         List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, folder));
         settings.addAll(SampleTeam.settings(release.level, folder));

@@ -2,6 +2,7 @@ package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -106,6 +107,12 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         }
         if (level >= SampleRestoredOffset.LEVEL) {
             parts.add(new SampleRestoredOffset(cluster, name + "-replaced"));
+        }
+        if (level >= SampleUsedOffsets.LEVEL) {
+            parts.add(new SampleUsedOffsets(cluster, name + "-used"));
+            parts.add(new SampleIdempotencyKeys(cluster, name + "-keyed"));
+            parts.add(new FormerAccount());
+            parts.add(new SampleReceipt(cluster, name + "-received"));
         }
         return parts;
     }
@@ -270,6 +277,39 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         private List<String> visibleTopics(String password) {
             try (GokafkaClient client = cluster.connectAs(name, password)) {
                 return client.topics().list().stream().map(Metadata.Topic::name).toList();
+            }
+        }
+    }
+
+    /** A user who has been deleted. */
+    private final class FormerAccount implements SamplePart {
+        private final String user = name + "-former";
+
+        @Override
+        public void write() {
+            try (GokafkaClient client = cluster.connect()) {
+                client.access().createUser(user, PASSWORD);
+                client.access().deleteUser(user);
+            }
+        }
+
+        @Override
+        public void check() {
+            assertFalse(exists());
+        }
+
+        @Override
+        public void resume() {
+            try (GokafkaClient client = cluster.connect()) {
+                client.access().createUser(user, PASSWORD);
+            }
+            assertTrue(exists());
+        }
+
+        private boolean exists() {
+            try (GokafkaClient client = cluster.connect()) {
+                return client.access().users().stream()
+                        .anyMatch(each -> each.name().equals(user));
             }
         }
     }

@@ -32,6 +32,7 @@ final class SampleFolder implements AutoCloseable {
         this.consensus = consensus;
         List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, root));
         settings.addAll(SampleTeam.settings(release.level, root));
+        settings.addAll(SampleIdempotencyKeys.settings(release.level));
         cluster = new TestCluster(Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
         source = release.level >= SampleData.LINKS && release.keepsOffsets(consensus)
                 ? Optional.of(
