@@ -6,6 +6,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,7 +17,8 @@ final class ClientThreads implements AutoCloseable {
 
     private final EventLoopGroup sockets = new MultiThreadIoEventLoopGroup(
             SOCKET_THREADS, new DefaultThreadFactory("grpc-client", true), NioIoHandler.newFactory());
-    private final ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService answers = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().uncaughtExceptionHandler(this::report).factory());
     private final ExecutorService handshakes = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("grpc-client-handshake-", 0).factory());
     private volatile boolean closing;
@@ -44,6 +46,13 @@ final class ClientThreads implements AutoCloseable {
 
     boolean isClosing() {
         return closing;
+    }
+
+    /** A call that was waiting for its connection can outlive the channel, and then finds the socket threads gone. It has failed already. */
+    private void report(Thread thread, Throwable failure) {
+        if (!(sockets.isShuttingDown() && failure instanceof RejectedExecutionException)) {
+            thread.getThreadGroup().uncaughtException(thread, failure);
+        }
     }
 
     @Override
