@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
@@ -30,14 +31,12 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code queues work} with real commands and a scripted broker. {@code QueuesWorkIT} covers signals and real brokers. */
-@EnabledOnOs(OS.LINUX)
 @Timeout(60)
 final class QueuesWorkTest {
     /** Leaves an orphan that ignores SIGTERM, and claims success when it is stopped itself. */
@@ -53,6 +52,11 @@ final class QueuesWorkTest {
 
     @TempDir
     private Path directory;
+
+    @BeforeAll
+    static void requireLinux() {
+        assumeTrue(Files.exists(Path.of("/proc/self/task")), "needs Linux's /proc");
+    }
 
     @Test
     void theExitCodeSettlesTheJobAndTheEndOfTheErrorsIsTheReason() {
