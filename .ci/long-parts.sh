@@ -45,7 +45,7 @@ part_hostile-load() {
 }
 
 part_upgrades() {
-  $tests/released.sh # the previous release is rolled
+  $tests/released.sh # the rolling upgrade starts from this one
   $tests/released.sh d6be0141 e7fc85e5 cba1223b # these must be refused
   long_image_tests distribution '**/distribution/upgrades/*IT,!PlannedWorkIT'
 }

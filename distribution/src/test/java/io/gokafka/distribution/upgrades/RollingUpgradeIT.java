@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster of the previous release is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by
- * broker while a producer writes. The cluster has both storage engines, so the rollback fails if any plugin has written something that the
- * release cannot read.
+ * Upgrades a cluster from the previous release without finalizing the upgrade, rolls it back, then upgrades it again and finalizes. Each
+ * step is a rolling restart while a producer writes. The cluster has both storage engines, so the rollback fails if any plugin has written
+ * something that the previous release cannot read.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeIT {
@@ -39,7 +39,7 @@ class RollingUpgradeIT {
 
     @Test
     @Tag("long")
-    void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
+    void thePreviousReleaseIsUpgradedAndRolledBack() throws Exception {
         upgradeAndRollBack(Release.PREVIOUS.defaultConsensus());
     }
 

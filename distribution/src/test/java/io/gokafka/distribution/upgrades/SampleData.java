@@ -2,18 +2,11 @@ package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
-import io.gokafka.api.security.Acl;
-import io.gokafka.api.security.Operation;
-import io.gokafka.api.security.QuotaEntity;
-import io.gokafka.api.security.QuotaType;
-import io.gokafka.api.security.ResourceType;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
@@ -52,7 +45,6 @@ import org.apache.kafka.common.TopicPartition;
  * @param source the cluster that a link copies from; empty when the consensus cannot keep offsets, and so has no links and no restores
  */
 record SampleData(TestCluster cluster, String name, int level, Optional<TestCluster> source) {
-    private static final String PASSWORD = "password of a sample";
     static final int TRANSACTIONS = 4;
     static final int USERS = 5;
     static final int LINKS = 9;
@@ -89,7 +81,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
                 TRANSACTIONS,
                 new Ledger(),
                 USERS,
-                new Account(),
+                new SampleUser(cluster, name),
                 SCHEMAS,
                 new Subject(),
                 QUEUES,
@@ -111,7 +103,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         if (level >= SampleUsedOffsets.LEVEL) {
             parts.add(new SampleUsedOffsets(cluster, name + "-used"));
             parts.add(new SampleIdempotencyKeys(cluster, name + "-keyed"));
-            parts.add(new FormerAccount());
+            parts.add(new SampleDeletedUser(cluster, name + "-former"));
             parts.add(new SampleReceipt(cluster, name + "-received"));
         }
         return parts;
@@ -237,80 +229,6 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
                 producer.commitTransaction();
             }
             assertEquals(List.of("committed", "later"), Reading.values(Reading.committed(kafka(), topic, 0)));
-        }
-    }
-
-    /** A user with an ACL and a quota. */
-    private final class Account implements SamplePart {
-        private final Acl acl = Acl.allow(name, Operation.READ, ResourceType.TOPIC, name + "-log");
-        private final QuotaEntity user = new QuotaEntity(Optional.of(name), Optional.empty());
-        private final Map<QuotaType, Double> quota = Map.of(QuotaType.PRODUCER_BYTE_RATE, 1e6);
-
-        @Override
-        public void write() {
-            try (GokafkaClient client = cluster.connect()) {
-                client.access().createUser(name, PASSWORD);
-                client.access().addRules(List.of(acl));
-                client.access().alterQuotas(user, quota, List.of());
-            }
-        }
-
-        @Override
-        public void check() {
-            try (GokafkaClient client = cluster.connect()) {
-                assertEquals(quota, client.access().quotas().get(user));
-            }
-            assertEquals(List.of(acl.name()), visibleTopics(PASSWORD));
-        }
-
-        @Override
-        public void resume() {
-            try (GokafkaClient client = cluster.connect()) {
-                client.access().changePassword(name, "another " + PASSWORD);
-            }
-            Await.until(
-                    "the new password fits",
-                    Kafka.TIMEOUT,
-                    () -> visibleTopics("another " + PASSWORD).equals(List.of(acl.name())));
-        }
-
-        private List<String> visibleTopics(String password) {
-            try (GokafkaClient client = cluster.connectAs(name, password)) {
-                return client.topics().list().stream().map(Metadata.Topic::name).toList();
-            }
-        }
-    }
-
-    /** A user who has been deleted. */
-    private final class FormerAccount implements SamplePart {
-        private final String user = name + "-former";
-
-        @Override
-        public void write() {
-            try (GokafkaClient client = cluster.connect()) {
-                client.access().createUser(user, PASSWORD);
-                client.access().deleteUser(user);
-            }
-        }
-
-        @Override
-        public void check() {
-            assertFalse(exists());
-        }
-
-        @Override
-        public void resume() {
-            try (GokafkaClient client = cluster.connect()) {
-                client.access().createUser(user, PASSWORD);
-            }
-            assertTrue(exists());
-        }
-
-        private boolean exists() {
-            try (GokafkaClient client = cluster.connect()) {
-                return client.access().users().stream()
-                        .anyMatch(each -> each.name().equals(user));
-            }
         }
     }
 
